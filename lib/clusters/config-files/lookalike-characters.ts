@@ -27,13 +27,16 @@ const CONTROLS = /[\p{Cc}--[\t\n\v\f]]/gv;
 const COMMENT = /^\s*(?:[#;%]|!(?!include)).*|\s(?:#|%%?\s).*/;
 const QUOTED = /"[^"]*"|'[^']*'/g;
 
+export const withoutComments = (text: string): readonly string[] =>
+  text.split('\n').map((line) => line.replace(COMMENT, ''));
+
 /**
  * Finds Unicode look-alikes of spaces, quotes and dashes in the settings of a file. Comments may
  * contain anything.
  */
 export function lookalikeCharacters(text: string): readonly TextProblem[] {
   if (!/[^\p{ASCII}]/u.test(text)) return [];
-  const lines = text.split('\n').map((line) => line.replace(COMMENT, ''));
+  const lines = withoutComments(text);
   const outsideOfTexts = lines.map((line) =>
     NAMED.test(line) ? line.replaceAll(BETWEEN_WORDS, ' ') : line,
   );
@@ -71,7 +74,7 @@ export const controlCharacters = (text: string): readonly TextProblem[] =>
   found(text.split('\n'), {
     signs: CONTROLS,
     say: (signs) => `expected text, found ${shortList(signs.map(controlName), 3)}`,
-    hint: 'Remove the file if it is not text. Otherwise remove these characters: tr -d "\\000-\\010\\016-\\037\\177" < FILE > cleaned',
+    hint: 'Unpack the file if it is compressed, save it as UTF-8 if it is in UTF-16, or remove it if it is not text. Otherwise remove these characters: tr -d "\\000-\\010\\016-\\037\\177" < FILE > cleaned',
   });
 
 const BLANK_HINT =

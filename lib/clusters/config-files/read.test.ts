@@ -1,8 +1,11 @@
 import { mkdirSync, mkdtempSync, writeFileSync } from 'node:fs';
 import { tmpdir } from 'node:os';
 import { join } from 'node:path';
+import { gzipSync } from 'node:zlib';
 import { expect, test } from 'vitest';
-import { configTexts, MAX_BYTES_PER_FOLDER, MAX_LINES_PER_FILE } from './read.ts';
+import { readToEnd } from '../../core/errors/collect-problems.ts';
+import { encodeText } from '../../core/text/encoding.ts';
+import { configTexts, MAX_BYTES_PER_FOLDER, MAX_LINES_PER_FILE, readText } from './read.ts';
 
 const folderWith = (files: Readonly<Record<string, string | Buffer>>): string => {
   const folder = mkdtempSync(join(tmpdir(), 'config-texts-'));
@@ -39,6 +42,29 @@ test('a non-breaking space is reported with its line, but is allowed in free tex
       'a.conf line 3: expected a space, found a non-breaking',
     );
   }
+});
+
+test('a comment and a script keep the bytes of an unknown encoding', () => {
+  const files = {
+    'a.conf': Buffer.from('# Größe\na = 1 # für b\n', 'latin1'),
+    'check.sh': Buffer.from('echo Köln\n', 'latin1'),
+  };
+  const texts = [...configTexts(folderWith(files))];
+  expect(Object.fromEntries(texts.map(([name, text]) => [name, encodeText(text)]))).toEqual(files);
+});
+
+test('a file that only Blackstart reads must be in Unicode', () => {
+  const folder = folderWith({ 'a.yaml': Buffer.from('a: 1\n# Größe\n', 'latin1') });
+  expect(() => readText(join(folder, 'a.yaml'))).toThrow('a.yaml line 2: expected text in UTF-8');
+});
+
+test.each([
+  ['compressed', gzipSync('a = 1\n')],
+  ['UTF-16', Buffer.from('a = ü\n', 'utf16le')],
+])('a file that is %s without a mark gets one message, which names that cause', (cause, bytes) => {
+  const { problem } = readToEnd(() => configTexts(folderWith({ 'a.conf': bytes })));
+  expect(problem?.message).toMatch(/^\S+a\.conf lines? [\d-]+: expected text, found [^\n]+$/);
+  expect(problem?.hint).toContain(cause);
 });
 
 test('look-alike characters in all files are reported in one error, with their lines', () => {

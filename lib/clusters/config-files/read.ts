@@ -3,6 +3,13 @@ import { extname, join } from 'node:path';
 import { collectProblems, reportProblem } from '../../core/errors/collect-problems.ts';
 import { codeOf, UsageError } from '../../core/errors/errors.ts';
 import { sum } from '../../core/lists.ts';
+import {
+  decodeForProduct,
+  decodeText,
+  isUnicode,
+  RAW_BYTE,
+  withUnixLineEndings,
+} from '../../core/text/encoding.ts';
 import { lineNumbers } from '../../core/text/line-numbers.ts';
 import type { ConfigTexts } from '../../model/product/parsed-setting.ts';
 import { asIfDeployed } from './as-if-deployed.ts';
@@ -11,6 +18,7 @@ import {
   lookalikeCharacters,
   type TextProblem,
   withAsciiLookalikes,
+  withoutComments,
 } from './lookalike-characters.ts';
 import { undeployableProblems } from './undeployable.ts';
 import { withoutWrappedSecrets } from './wrapped-secrets.ts';
@@ -40,18 +48,20 @@ export function configTexts(layers: string | readonly string[]): ConfigTexts {
 const SETTINGS = new Set(['.conf', '.cnf', '.cfg', '.config', '.ini']);
 
 /**
- * Reads a file of a configuration folder. Scripts and web pages may contain any Unicode character.
+ * Reads a file of a configuration folder. Scripts and web pages may contain any character.
  */
 export const readFolderFile = (path: string): string =>
-  SETTINGS.has(extname(path)) ? readConfig(path) : readText(path);
+  SETTINGS.has(extname(path)) ? readConfig(path) : readProductFile(path);
 
 /**
  * Reads one configuration file, and removes secrets that ended up on a line of their own. It
  * reports Unicode look-alikes of spaces, quotes and dashes, because products read them as ordinary
- * letters.
+ * letters. For the same reason, only comments may be in an unknown encoding.
  */
 export function readConfig(path: string): string {
-  const text = readText(path);
+  const text = readProductFile(path);
+  if (withoutComments(text).some((line) => line.match(RAW_BYTE)))
+    return notUnicode(path, bytesOf(path));
   const odd = lookalikeCharacters(text);
   reportBadCharacters(path, [...undeployableProblems(text), ...odd]);
   // Continue after reporting a problem, to find the remaining ones too.
@@ -59,9 +69,19 @@ export function readConfig(path: string): string {
   return withoutWrappedSecrets(cleaned);
 }
 
-/** Reads a text file that the user wrote. */
+/** Reads a text file that only Blackstart reads, such as a scenario. It must be in Unicode. */
 export function readText(path: string): string {
-  const text = textOf(path);
+  const bytes = bytesOf(path);
+  const text = checked(path, withUnixLineEndings(decodeText(bytes)));
+  return text === '' || isUnicode(bytes) ? text : notUnicode(path, bytes);
+}
+
+/** Reads a text file that a product will get. It keeps its bytes in any encoding. */
+export const readProductFile = (path: string): string =>
+  checked(path, decodeForProduct(bytesOf(path)));
+
+/** Reports a file that is too long or no text. It then counts as empty. */
+function checked(path: string, text: string): string {
   const lines = text.split('\n').length;
   if (lines > MAX_LINES_PER_FILE) {
     reportProblem(
@@ -71,28 +91,20 @@ export function readText(path: string): string {
     );
     return '';
   }
-  reportBadCharacters(path, controlCharacters(text));
-  return text;
+  const controls = controlCharacters(text);
+  reportBadCharacters(path, controls);
+  return controls.length === 0 ? text : '';
 }
 
-/** An encoding that products misread: UTF-8 with a byte-order mark (`marked`), or UTF-16. */
-export type SavedAs = 'marked' | 'UTF-16';
-
-export function savedAs(path: string): SavedAs | undefined {
-  const bytes = bytesOf(path);
-  if (encodingOf(bytes) !== 'utf-8') return 'UTF-16';
-  const [first, second, third] = bytes;
-  return first === 0xef && second === 0xbb && third === 0xbf ? 'marked' : undefined;
-}
-
-function textOf(path: string): string {
-  try {
-    return decodeText(bytesOf(path), path);
-  } catch (error) {
-    if (!(error instanceof UsageError)) throw error;
-    reportProblem(error);
-    return '';
-  }
+function notUnicode(path: string, bytes: Buffer): '' {
+  const lines = withUnixLineEndings(decodeText(bytes)).split('\n');
+  const invalid = lines.flatMap((line, index) => (line.includes('\ufffd') ? [index + 1] : []));
+  reportProblem(
+    new UsageError(`${path} ${lineNumbers(invalid)}: expected text in UTF-8`, {
+      hint: 'Convert it, for example: iconv --from-code=WINDOWS-1252 --to-code=UTF-8 FILE > converted',
+    }),
+  );
+  return '';
 }
 
 function reportBadCharacters(path: string, signs: readonly TextProblem[]): void {
@@ -106,9 +118,10 @@ function bytesOf(path: string): Buffer {
   try {
     return readFileSync(path);
   } catch (cause) {
-    if (codeOf(cause) === 'EACCES') throw notReadable(path, cause);
-    if (isLink(path)) throw brokenLink(path, cause);
-    throw cause;
+    if (codeOf(cause) === 'EACCES') reportProblem(notReadable(path, cause));
+    else if (isLink(path)) reportProblem(brokenLink(path, cause));
+    else throw cause;
+    return Buffer.alloc(0);
   }
 }
 
@@ -159,80 +172,3 @@ function sizeOf(path: string): number {
 
 const tooLarge = (message: string): UsageError =>
   new UsageError(message, { hint: 'Use a folder that contains only configuration files.' });
-
-/**
- * Decodes UTF-8 or UTF-16, with or without a byte-order mark, and normalises line endings.
- * Every file of the user is read through this function.
- *
- * @param name the file name for error messages. Other encodings are rejected, not partly decoded.
- */
-export function decodeText(bytes: Uint8Array, name: string): string {
-  const encoding = encodingOf(bytes);
-  try {
-    // The decoder removes a byte-order mark.
-    const text = new TextDecoder(encoding, { fatal: true }).decode(bytes);
-    return withUnixLineEndings(text);
-  } catch (cause) {
-    const packing = compressionOf(bytes);
-    if (packing !== undefined) {
-      throw new UsageError(`${name} is compressed with ${packing.name}: expected plain text`, {
-        hint: `Decompress it: ${packing.unpack}`,
-        cause,
-      });
-    }
-    throw new UsageError(
-      `${name} ${describeInvalidBytes(bytes, encoding)}: expected text in UTF-8`,
-      {
-        hint: `Convert it, for example: iconv --from-code=WINDOWS-1252 --to-code=UTF-8 FILE > converted. Remove it if it is not a text file.`,
-        cause,
-      },
-    );
-  }
-}
-
-type Encoding = 'utf-8' | 'utf-16le' | 'utf-16be';
-
-/**
- * Detects the encoding by the byte-order mark. Without one, UTF-16 text starts with a zero in every
- * second byte.
- */
-function encodingOf(bytes: Uint8Array): Encoding {
-  const [first = 1, second = 1, third = 1, fourth = 1] = bytes;
-  if ((first === 0xff && second === 0xfe) || (first > 0 && second === 0 && third > 0 && !fourth)) {
-    return 'utf-16le';
-  }
-  if ((first === 0xfe && second === 0xff) || (first === 0 && second > 0 && !third && fourth > 0)) {
-    return 'utf-16be';
-  }
-  return 'utf-8';
-}
-
-/** Windows ends lines with CR LF, and classic Mac OS with CR. */
-const withUnixLineEndings = (text: string): string => text.replaceAll(/\r\n?/g, '\n');
-
-/** Describes where decoding fails. */
-function describeInvalidBytes(bytes: Uint8Array, encoding: Encoding): string {
-  if (encoding !== 'utf-8') return 'seems to be UTF-16, but is truncated or damaged';
-  const lines = withUnixLineEndings(new TextDecoder(encoding).decode(bytes)).split('\n');
-  return lineNumbers(lines.flatMap((line, index) => (line.includes('\ufffd') ? [index + 1] : [])));
-}
-
-interface Compression {
-  readonly name: string;
-  /** Its magic bytes. */
-  readonly begins: readonly number[];
-  /** The command that decompresses such a file. */
-  readonly unpack: string;
-}
-
-const compressions: readonly Compression[] = [
-  { name: 'gzip', begins: [0x1f, 0x8b], unpack: 'gunzip -c FILE > unpacked' },
-  { name: 'bzip2', begins: [0x42, 0x5a, 0x68], unpack: 'bunzip2 -c FILE > unpacked' },
-  { name: 'xz', begins: [0xfd, 0x37, 0x7a, 0x58, 0x5a, 0], unpack: 'xz -dc FILE > unpacked' },
-  { name: 'zstd', begins: [0x28, 0xb5, 0x2f, 0xfd], unpack: 'zstd -dc FILE > unpacked' },
-  { name: 'zip', begins: [0x50, 0x4b, 3, 4], unpack: 'unzip FILE' },
-];
-
-/** Detects the compression format of a file by its first bytes. */
-const compressionOf = (bytes: Uint8Array): Compression | undefined =>
-  compressions.find(({ begins }) => begins.every((byte, index) => bytes[index] === byte));

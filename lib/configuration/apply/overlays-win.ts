@@ -1,4 +1,5 @@
 import { isFixture } from '../../core/package-folder.ts';
+import { encodeText } from '../../core/text/encoding.ts';
 import type { Scenario } from '../../model/scenario/scenario.ts';
 import {
   configuredAs,
@@ -44,7 +45,7 @@ function editedFolder(services: readonly ServicePlan[]): string | undefined {
   }
   if (edited.size === 0) return undefined;
   return writeToCache(
-    [...edited].map(([name, text]) => ({ name, bytes: Buffer.from(text), mode: READABLE })),
+    [...edited].map(([name, text]) => ({ name, bytes: encodeText(text), mode: READABLE })),
   );
 }
 

@@ -177,6 +177,17 @@ test.each([
   expect(texts).toContain('[mysqld]\nmax_connections = 300\n');
 });
 
+test.each(['max_connections = 300', 'wsrep_node_address = 192.0.2.7'])(
+  'machines get the bytes of a Latin-1 comment above %s',
+  (setting) => {
+    const bytes = Buffer.from(`[mysqld]\r\n# Größe\r\n${setting}\r\n`, 'latin1');
+    const { topology } = withOperatorsFiles(scenario(), { galera: own({ 'a.cnf': bytes }) });
+    const files = configFiles(topology.machines[0]?.services[0]?.config);
+    const texts = files.map(({ source }) => readFileSync(source, 'latin1'));
+    expect(texts.join('')).toContain('[mysqld]\n# Größe\n');
+  },
+);
+
 const cloud = () => ({
   ...scenario(),
   topology: controlPlane({ services: 'all', profile: 'hardened' }),

@@ -8,6 +8,7 @@ import {
 } from '../../clusters/config-files/read.ts';
 import { type Configs, withConfig } from '../../clusters/config-files/with-config.ts';
 import { collectProblems, reportProblem } from '../../core/errors/collect-problems.ts';
+import { encodeText } from '../../core/text/encoding.ts';
 import type { Scenario } from '../../model/scenario/scenario.ts';
 import { configuredAs, type Topology } from '../../model/scenario/topology.ts';
 import { differenceLine } from '../changes/difference.ts';
@@ -60,7 +61,7 @@ function withFiles(scenario: Scenario, configs: Configs): Scenario {
       );
       if (lines.length > 0) notes.set(`${TRANSLATED}${system}`, lines.join('\n'));
       return writeToCache(
-        [...texts].map(([name, text]) => ({ name, bytes: Buffer.from(text), mode: READABLE })),
+        [...texts].map(([name, text]) => ({ name, bytes: encodeText(text), mode: READABLE })),
       );
     }
     const own = new Map([...ownFiles(scenario)].filter(([path]) => path.startsWith(`${system}/`)));
@@ -81,7 +82,7 @@ function withFiles(scenario: Scenario, configs: Configs): Scenario {
           path === join(folder, name) &&
           text === given.files[index]?.text &&
           // The product may not support the encoding or the line endings that an editor used.
-          readFileSync(path).equals(Buffer.from(text)),
+          readFileSync(path).equals(encodeText(text)),
       );
     if (isAsItWas) return folder;
     const lines = notInRun(given, layer).map(differenceLine);
@@ -96,7 +97,7 @@ function withFiles(scenario: Scenario, configs: Configs): Scenario {
         .filter(([path, text]) => sources.has(path) || own.get(path) !== text)
         .map(([path, text]) => ({
           name: path.slice(system.length + 1),
-          bytes: Buffer.from(text),
+          bytes: encodeText(text),
           mode: modeOf(sources.get(path)),
         })),
       ...unread

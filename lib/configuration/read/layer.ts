@@ -1,4 +1,4 @@
-import type { SavedAs } from '../../clusters/config-files/read.ts';
+import type { SavedAs } from '../../core/text/encoding.ts';
 import type { KnownFile } from '../file-kinds.ts';
 
 /** One of the user's configuration files, and the system that it belongs to. */

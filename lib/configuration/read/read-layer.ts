@@ -1,13 +1,9 @@
-import { lstatSync, readlinkSync } from 'node:fs';
+import { lstatSync, readFileSync, readlinkSync } from 'node:fs';
 import { basename, dirname, isAbsolute, join, relative, sep } from 'node:path';
-import {
-  assertFewFiles,
-  assertFolderSize,
-  readConfig,
-  savedAs,
-} from '../../clusters/config-files/read.ts';
+import { assertFewFiles, assertFolderSize, readConfig } from '../../clusters/config-files/read.ts';
 import { collectProblems } from '../../core/errors/collect-problems.ts';
 import { UsageError } from '../../core/errors/errors.ts';
+import { savedAs } from '../../core/text/encoding.ts';
 import { hasWrongCase, identifyByContent, identifyFile } from './identify-file.ts';
 import { withIncluded } from './included-files.ts';
 import { inlineIncludes } from './inline-includes.ts';
@@ -137,7 +133,7 @@ function recognised(
   reportWrongContent(what, path, text, place.kind);
   const found = identifyByContent(place, text);
   // An unreadable file has already been reported.
-  const saved = text === '' ? undefined : savedAs(full);
+  const saved = text === '' ? undefined : savedAs(readFileSync(full));
   return [
     {
       ...found,

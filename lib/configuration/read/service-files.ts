@@ -1,5 +1,5 @@
 import { basename, dirname } from 'node:path';
-import { readText } from '../../clusters/config-files/read.ts';
+import { readProductFile } from '../../clusters/config-files/read.ts';
 import { readToEnd } from '../../core/errors/collect-problems.ts';
 import { isFixture } from '../../core/package-folder.ts';
 import type { FileKind } from '../../model/product/file-kind.ts';
@@ -27,7 +27,7 @@ export function serviceFiles(config: ServiceConfig): readonly ServiceFile[] {
       .filter(({ target }) => SETTINGS_FILE.test(target))
       .map(({ source, target }) => ({
         name: target.slice(1),
-        text: readToEnd(() => readText(source)).value ?? '',
+        text: readToEnd(() => readProductFile(source)).value ?? '',
         layer,
         isUsers: !isFixture(source) && folder !== config.editedBuiltIns,
       })),

@@ -13,6 +13,7 @@ import {
 import { dirname, extname, join } from 'node:path';
 import { codeOf, UsageError } from '../errors/errors.ts';
 import { sum } from '../lists.ts';
+import { decodeText } from '../text/encoding.ts';
 
 /** Mounted files are copied for each run, to disks that are usually in memory. */
 export const MAX_MOUNTED = { files: 20_000, mib: 512 };
@@ -69,7 +70,7 @@ const MAX_TEXT_BYTES = 256 * 1_024;
 /** The contents of a small text file; undefined for anything else. */
 export function textOf({ path, stats }: MountedFile): string | undefined {
   if (!stats.isFile() || stats.size > MAX_TEXT_BYTES) return undefined;
-  const text = unlessForbidden(() => readFileSync(path, 'utf8'));
+  const text = unlessForbidden(() => decodeText(readFileSync(path)));
   return text?.includes('\0') === false ? text : undefined;
 }
 

@@ -11,6 +11,7 @@ import {
 import { homedir } from 'node:os';
 import { dirname, join } from 'node:path';
 import { digest } from '../text/digest.ts';
+import { encodeText } from '../text/encoding.ts';
 import { MASKED_YAML } from '../text/mask-file.ts';
 
 // A run needs its scenario and its configuration with their secrets, but CI uploads the reports. So
@@ -43,9 +44,12 @@ export function keepUnmasked(
   mkdirSync(dirname(copy), { recursive: true, mode: 0o700 });
   writeFileSync(join(dirname(copy), STAND_IN), realpathSync(standIn));
   rmSync(copy, { recursive: true, force: true });
-  for (const [name, text] of typeof content === 'string' ? [['', content] as const] : content) {
-    mkdirSync(dirname(join(copy, name)), { recursive: true });
-    writeFileSync(join(copy, name), text);
+  if (typeof content === 'string') writeFileSync(copy, content);
+  else {
+    for (const [name, text] of content) {
+      mkdirSync(dirname(join(copy, name)), { recursive: true });
+      writeFileSync(join(copy, name), encodeText(text));
+    }
   }
   return copy;
 }

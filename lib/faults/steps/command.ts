@@ -3,6 +3,7 @@ import { basename } from 'node:path';
 import { z } from 'zod';
 import { UsageError } from '../../core/errors/errors.ts';
 import { file } from '../../core/schema/folder.ts';
+import { decodeForProduct } from '../../core/text/encoding.ts';
 import type { CommandResult, UserCommand } from '../../model/cluster/service.ts';
 
 /** Linux limits one argument to 128 KiB, and a script is passed as one. */
@@ -79,9 +80,7 @@ export function readScript(path: string): string {
       hint: 'Check the path.',
     });
   if (found.size > MAX_SCRIPT_BYTES) throw notAScript('script');
-  const bytes = readFileSync(path);
-  const encoding = bytes[0] === 0xff ? 'utf-16le' : bytes[0] === 0xfe ? 'utf-16be' : 'utf-8';
-  const text = new TextDecoder(encoding).decode(bytes).replaceAll(/\r\n?/g, '\n');
+  const text = decodeForProduct(readFileSync(path));
   if (text.trim() !== '') return text;
   throw new UsageError(`script: expected commands in ${path}, found none`, {
     hint: 'The file is empty.',

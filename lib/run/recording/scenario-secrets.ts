@@ -1,4 +1,5 @@
 import { readFileSync } from 'node:fs';
+import { encodeText } from '../../core/text/encoding.ts';
 import { addSecrets } from '../../core/text/known-secrets.ts';
 import { secretsInVariables } from '../../core/text/masker.ts';
 import { secretsIn } from '../../core/text/secrets.ts';
@@ -21,9 +22,10 @@ export function addSecretsOf({ name, topology, workloads, setup = [], schedule }
     ...services.map(({ service, self, hosts }) =>
       service.arguments(self, hosts).map(shellQuote).join(' '),
     ),
-    ...[...setup.map(({ step }) => step), ...schedule.map(({ fault }) => fault)].flatMap(
-      commandsOf,
-    ),
+    ...[...setup.map(({ step }) => step), ...schedule.map(({ fault }) => fault)]
+      .flatMap(commandsOf)
+      // A script in an unknown encoding prints its bytes, which are then read as UTF-8.
+      .flatMap((text) => [text, encodeText(text).toString()]),
   ];
   const variables = services.flatMap(({ service, self, hosts }) =>
     Object.entries(service.environment(self, hosts)),

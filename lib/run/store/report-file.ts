@@ -2,6 +2,7 @@ import { mkdirSync } from 'node:fs';
 import { dirname, extname, join } from 'node:path';
 import type { HarnessError } from '../../core/errors/errors.ts';
 import { storingResult, writing } from '../../core/errors/write-errors.ts';
+import { encodeText } from '../../core/text/encoding.ts';
 import { addSecrets, withoutAnySecret } from '../../core/text/known-secrets.ts';
 import { maskFile } from '../../core/text/mask-file.ts';
 import { secretsIn } from '../../core/text/secrets.ts';
@@ -18,11 +19,15 @@ import { replaceFile } from './replace-file.ts';
 // A write that fails leaves no half-written file or line, and its error names the folder and the cause.
 
 /** Writes a file atomically, and creates its folder. A scenario that loses a secret still runs on this host. */
-export function writeReportFile(path: string, text: string): void {
+export function writeReportFile(
+  path: string,
+  text: string,
+  encode: (text: string) => Buffer = Buffer.from,
+): void {
   const masked = maskFile(path, text).text;
   writing(path, () => {
     mkdirSync(dirname(path), { recursive: true });
-    replaceFile(path, masked);
+    replaceFile(path, encode(masked));
   });
   if (masked !== text && extname(path) === '.yaml') keepUnmasked(path, text);
 }
@@ -59,7 +64,7 @@ export function writeConfigFolder(folder: string, texts: ReadonlyMap<string, str
     withoutAnySecret(text) === text &&
     maskFile(name, text).text === text;
   if ([...texts].every(isPublic)) {
-    for (const [name, text] of texts) writeReportFile(join(folder, name), text);
+    for (const [name, text] of texts) writeReportFile(join(folder, name), text, encodeText);
     return folder;
   }
   const note = `${folder}.txt`;

@@ -2,6 +2,7 @@ import { writeFileSync } from 'node:fs';
 import { join } from 'node:path';
 import { expect, test } from 'vitest';
 import { temporaryFolder } from '../../core/testing/temporary-folder.ts';
+import { encodeText } from '../../core/text/encoding.ts';
 import { configurationDigest } from '../../run/recording/setup-versions.ts';
 import { headerOf } from '../header.ts';
 import { documentOf } from './document-of.ts';
@@ -46,6 +47,15 @@ test.each([
   expect(read(entry, { 'fix.sh': bytes }).schedule[0]?.fault.settings['command']).toBe(
     'echo ä\necho b\n',
   );
+});
+
+test('a script in Latin-1 keeps its bytes, also in a saved scenario', () => {
+  const bytes = Buffer.from('echo Köln\n', 'latin1');
+  const entry = `schedule: [{ at: 0, step: { exec: { script: fix.sh } }, target: ${REDIS} }]`;
+  const document = documentOf(readScenario(read(entry, { 'fix.sh': bytes }).path));
+  if ('because' in document) throw new Error(document.because.join());
+  const [saved] = read(yamlOf(encodeDocument(document, '/'))).schedule;
+  expect(encodeText(String(saved?.fault.settings['command']))).toEqual(bytes);
 });
 
 test.each([

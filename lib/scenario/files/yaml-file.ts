@@ -46,8 +46,7 @@ export function readYamlFile(path: string, kind: KindOfFile): YamlFile {
 
 function read(path: string, { what, hint }: KindOfFile): string {
   try {
-    // Some editors end lines with CR alone. YAML allows that, but the parser does not.
-    return readText(unmaskedPath(path)).replaceAll('\r', '\n');
+    return readText(unmaskedPath(path));
   } catch (cause) {
     throw new UsageError(`${path}: expected ${what}: ${messageOf(cause)}`, {
       hint,

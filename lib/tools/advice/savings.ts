@@ -4,6 +4,7 @@ import { dirname, join } from 'node:path';
 import { predictOutage } from '../../configuration/predict/predict-outage.ts';
 import { singleLossOf } from '../../configuration/predict/single-loss.ts';
 import { type LayersOf, ownLayers } from '../../configuration/predict/system-predictions.ts';
+import { encodeText } from '../../core/text/encoding.ts';
 import type { ConfigTexts } from '../../model/product/parsed-setting.ts';
 import type { DurationRange } from '../../model/product/prediction.ts';
 import type { Scenario } from '../../model/scenario/scenario.ts';
@@ -46,7 +47,7 @@ export function savingsOf(
   using folder = mkdtempDisposableSync(join(tmpdir(), 'blackstart-advice-'));
   for (const [name, text] of changed.texts) {
     mkdirSync(dirname(join(folder.path, name)), { recursive: true });
-    writeFileSync(join(folder.path, name), text);
+    writeFileSync(join(folder.path, name), encodeText(text));
   }
   const today: LayersOf = (system) => ownLayers(scenario.topology, system);
   const then: LayersOf = (system) => (system === changed.system ? folder.path : today(system));

@@ -1,6 +1,7 @@
 import { rmSync } from 'node:fs';
 import { join } from 'node:path';
 import { createTwoFilesPatch, FILE_HEADERS_ONLY } from 'diff';
+import { encodeText } from '../../core/text/encoding.ts';
 import { withoutSecrets } from '../../core/text/secrets.ts';
 import type { Scenario } from '../../model/scenario/scenario.ts';
 import { writeConfigFolder, writeReportFile } from '../../run/store/report-file.ts';
@@ -37,7 +38,7 @@ export function writeAdvice(
     const written = { ...advice, ...files, folder, patch: patchOf(files) };
     if (advice.options === undefined)
       return { ...written, folder: writeConfigFolder(folder, files.after) };
-    for (const [name, text] of files.after) writeReportFile(join(folder, name), text);
+    for (const [name, text] of files.after) writeReportFile(join(folder, name), text, encodeText);
     return written;
   });
 }

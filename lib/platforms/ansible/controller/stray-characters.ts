@@ -1,6 +1,7 @@
-import { readFileSync, statSync } from 'node:fs';
+import { readFileSync } from 'node:fs';
 import { relative } from 'node:path';
 import { UsageError } from '../../../core/errors/errors.ts';
+import { savedAs } from '../../../core/text/encoding.ts';
 import {
   type InvisibleCharacter,
   invisibleCharacters,
@@ -71,16 +72,15 @@ function describe(provisioner: Provisioner, names: readonly string[]): string | 
   const found = names.flatMap((name) => {
     const [path, shown] = [sourceOf(provisioner, name), relative(provisioner.workingFolder, name)];
     const text = smallTextAt(path);
-    if (text === undefined) return isUtf16(path) ? `the encoding UTF-16 of ${shown}` : [];
-    return strayIn(name, text).map(
+    if (text === undefined) return [];
+    const saved = savedAs(readFileSync(path));
+    if (saved === 'UTF-16') return `the encoding UTF-16 of ${shown}`;
+    return strayIn(name, saved === 'marked' ? `\ufeff${text}` : text).map(
       ({ line, column, what }) => `${what} at ${shown}:${line}:${column}`,
     );
   });
   return found.length === 0 ? undefined : `Ansible may misread ${shortList(found, 3)}`;
 }
-
-const isUtf16 = (path: string): boolean =>
-  statSync(path).isFile() && /^(fffe|feff)/.test(readFileSync(path).toString('hex', 0, 2));
 
 const COMMENTS_AND_QUOTES = /(?<=^|[ \t])[#;].*|"[^"\n]*"|'[^'\n]*'/gm;
 

@@ -222,13 +222,10 @@ function matcherOf(patterns: string): (path: string) => boolean {
 
 /**
  * The matcher follows Docker 19.03. It would read `c++` as a regular expression, and would not
- * read `**.log` as a suffix. It also keeps a byte-order mark before a comment.
+ * read `**.log` as a suffix.
  */
 const forMatcher = (text: string): string =>
-  text
-    .replace(/^\u{feff}/u, '')
-    .replaceAll(/(?<!\\)[+(){}|]/g, '\\$&')
-    .replaceAll(/^!?\*\*(?=[^\s/*?[]+\s*$)/gm, '$&/*');
+  text.replaceAll(/(?<!\\)[+(){}|]/g, '\\$&').replaceAll(/^!?\*\*(?=[^\s/*?[]+\s*$)/gm, '$&/*');
 
 /**
  * A digest of a Dockerfile, and of the files that it takes from its contexts. The image's id cannot identify it, because

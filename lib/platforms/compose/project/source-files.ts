@@ -2,6 +2,7 @@ import { existsSync, readFileSync, statSync } from 'node:fs';
 import { homedir } from 'node:os';
 import { dirname, join, resolve } from 'node:path';
 import { parseAllDocuments } from 'yaml';
+import { decodeText } from '../../../core/text/encoding.ts';
 import { realPlace } from '../../../core/user-files/paths.ts';
 import type { ComposeSource } from './plan.ts';
 import { projectFolder, workingFolder } from './program.ts';
@@ -70,7 +71,7 @@ const pathsIn = (value: unknown): readonly string[] =>
 /** Empty for a file that is absent or cannot be read. Reading a pipe would take its contents from Compose. */
 export function textAt(path: string): string {
   try {
-    return statSync(path).isFile() ? readFileSync(path, 'utf8') : '';
+    return statSync(path).isFile() ? decodeText(readFileSync(path)) : '';
   } catch {
     return '';
   }
@@ -128,7 +129,7 @@ function fileVariables(source: ComposeSource): ReadonlyMap<string, string> {
   );
   const occurs =
     process.env['COMPOSE_FILE'] !== undefined ||
-    files.some((path) => readFileSync(path, 'utf8').includes('COMPOSE_FILE'));
+    files.some((path) => textAt(path).includes('COMPOSE_FILE'));
   return occurs
     ? variablesOf({ ...source, envFiles: files }, ['COMPOSE_FILE', 'COMPOSE_PATH_SEPARATOR'])
     : new Map();

@@ -3,6 +3,7 @@ import type { Readable } from 'node:stream';
 import type Docker from 'dockerode';
 import { monotonicClock } from '../../../core/async/clock.ts';
 import { withTimeout } from '../../../core/async/within.ts';
+import { encodeText } from '../../../core/text/encoding.ts';
 import type { Sandbox, SandboxJob } from '../../../model/product/syntax-checker.ts';
 import { startIn, TIMED_OUT } from './exec.ts';
 import { helperRun } from './labels.ts';
@@ -80,14 +81,15 @@ async function runScript(
 ): ReturnType<Sandbox> {
   // The script goes through standard input: it holds secrets, and may be too long for an argument.
   // Its output goes through a file, so that a process that it leaves behind does not keep the stream open.
-  const command = `head -c ${Buffer.byteLength(script)} > /check.sh
+  const bytes = encodeText(script);
+  const command = `head -c ${bytes.length} > /check.sh
     timeout -k 5 ${limitSeconds} bash /check.sh < /dev/null > /check.out 2>&1
     status=$?; head -c ${MAX_OUTPUT} /check.out; exit $status`;
   const { process, stream } = await startIn(container, ['bash', '-c', command], monotonicClock, {
     input: 'open',
   });
   const reading = Promise.all(demultiplex(docker, stream).map(boundedText));
-  stream.write(script);
+  stream.write(bytes);
   const output = (await reading).join('');
   stream.destroy();
   const { ExitCode: exitCode } = await process.inspect();

@@ -3,6 +3,7 @@ import type Docker from 'dockerode';
 import { monotonicClock } from '../../../core/async/clock.ts';
 import { within } from '../../../core/async/within.ts';
 import { messageOf } from '../../../core/errors/errors.ts';
+import { byteOf, RAW_BYTE } from '../../../core/text/encoding.ts';
 import type {
   CommandResult,
   RunCommandOptions,
@@ -70,14 +71,19 @@ export async function runUserCommand(
 
 /** The kernel chooses the interpreter of a script with a #! line, so that script needs a file. */
 const AS_FILE =
-  'file=$(mktemp) && printf %s "$0" > "$file" && chmod +x "$file" || exit 126; "$file"; code=$?; rm -f "$file"; exit $code';
+  'file=$(mktemp) && printf %b "$0" > "$file" && chmod +x "$file" || exit 126; "$file"; code=$?; rm -f "$file"; exit $code';
 
 /** The image's own shell comes first: ours would prefer its built-in programs to those of the image. */
-const IN_SHELL = '[ -x /bin/sh ] && exec /bin/sh -ec "$0"; set -e; eval "$0"';
+const IN_SHELL =
+  'set -e; blackstart_script=$(printf %b "$0"); [ -x /bin/sh ] && exec /bin/sh -ec "$blackstart_script"; eval "$blackstart_script"';
 
-function argumentsOf(command: UserCommand, shell: readonly string[]): readonly string[] {
+export function argumentsOf(command: UserCommand, shell: readonly string[]): readonly string[] {
   if ('argv' in command) return command.argv;
-  return [...shell, '-c', command.script.startsWith('#!') ? AS_FILE : IN_SHELL, command.script];
+  // Docker's API carries only UTF-8, so `printf %b` restores the other bytes.
+  const escaped = command.script
+    .replaceAll('\\', '\\\\')
+    .replaceAll(RAW_BYTE, (raw) => `\\0${byteOf(raw).toString(8)}`);
+  return [...shell, '-c', escaped.startsWith('#!') ? AS_FILE : IN_SHELL, escaped];
 }
 
 /** Docker cannot end an exec. It starts each one as a process group, which a second exec can kill. */

@@ -6,6 +6,7 @@ import { pack } from 'tar-stream';
 import { monotonicClock } from '../../../../core/async/clock.ts';
 import { eventually, type PollResult } from '../../../../core/async/eventually.ts';
 import { HarnessError, messageOf } from '../../../../core/errors/errors.ts';
+import { decodeForProduct, encodeText } from '../../../../core/text/encoding.ts';
 import { shortList } from '../../../../core/text/wording.ts';
 import { filesBelow } from '../../../../core/user-files/mounted-files.ts';
 import type { PlannedScript } from '../../../../model/deployment/plan.ts';
@@ -130,11 +131,12 @@ export async function runScript(
 }
 
 /** The script with its files at their own paths, and the programs that replace Docker's. */
-function archiveOf({ path: own, paths }: PlannedScript): Promise<Buffer> {
+export function archiveOf({ path: own, paths }: PlannedScript): Promise<Buffer> {
   const archive = pack();
-  const program = (name: string, text: string) => archive.entry({ name, mode: 0o755 }, text);
+  const program = (name: string, text: string) =>
+    archive.entry({ name, mode: 0o755 }, encodeText(text));
   for (const { path: name, stats } of filesBelow(paths)) {
-    if (name === own) program(name, readFileSync(name, 'utf8').replaceAll(/^\uFEFF|\r$/gm, ''));
+    if (name === own) program(name, decodeForProduct(readFileSync(name)));
     else if (stats.isFile()) archive.entry({ name, mode: stats.mode }, readFileSync(name));
     else if (stats.isDirectory()) archive.entry({ name, type: 'directory' });
     else if (stats.isSymbolicLink())
