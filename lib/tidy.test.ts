@@ -261,6 +261,18 @@ test('only the commands that start a program load execa', () => {
   expect(eager.map(({ file }) => file)).toEqual(['core/run-program.ts']);
 });
 
+test('one file decides how bytes become text', () => {
+  const decodes =
+    /\b(?:TextDecoder|StringDecoder|isUtf8|getBOMEncoding)\b|'(?:utf-?16[lb]e|ucs-?2)'|0x(?:ef|fe)\b/;
+  expect(sources.filter((file) => decodes.test(read(file)))).toEqual(['core/text/encoding.ts']);
+});
+
+test('a command that asks for colours prints them with coloured, which the console would escape otherwise', () => {
+  const commands = sources.filter((file) => isIn(file, 'cli/commands'));
+  const calling = (name: string) => commands.filter((file) => read(file).includes(`${name}(`));
+  expect(calling('coloured')).toEqual(calling('useColour'));
+});
+
 test('the large drivers are loaded only on demand', () => {
   const eager =
     /^import (?!type )[^;]*from '(?:pg|mongodb|etcd3|dockerfile-ast|@grpc|@aws-sdk)['/]/m;

@@ -6,6 +6,7 @@ import { takeWriteError } from '../core/errors/write-errors.ts';
 import { packageFolder } from '../core/package-folder.ts';
 import { USERS_PACKAGE, withPagePaths } from '../core/pages.ts';
 import { describeError } from '../core/text/describe-error.ts';
+import { printable } from '../core/text/printable.ts';
 import { withoutSecrets } from '../core/text/secrets.ts';
 import { shortLines } from '../core/text/short-line.ts';
 import { findUserConfig } from '../core/user-files/find-config.ts';
@@ -57,7 +58,10 @@ async function runCommand(argv: readonly string[]): Promise<number> {
   try {
     await loadOwnProducts(process.cwd());
     await addCommands(program, argv, exit);
-    for (const command of withCommands(program)) citePagesInHelp(command.exitOverride());
+    for (const command of withCommands(program)) {
+      command.configureOutput({ outputError: (text, write) => write(printable(text)) });
+      citePagesInHelp(command.exitOverride());
+    }
     await program.parseAsync([...argv], { from: 'user' });
     return code;
   } catch (error) {

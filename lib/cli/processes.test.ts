@@ -86,6 +86,36 @@ test('a title can neither control the terminal nor flood it', () => {
   expect(stdout.length).toBeLessThan(500);
 });
 
+test.for([
+  ['a title', ['list', 'hides.yaml']],
+  ['a path', ['run', '\x1b[8mhidden.yaml']],
+  ['an unknown option', ['list', '--\x1b[8mhidden']],
+] as const)('a colour code in %s stays text, also if colours are on', ([, args]) => {
+  const rest = 'topology: galera\nworkloads: [set]\nschedule: []\nexpect: []\n';
+  writeFileSync(join(folder, 'hides.yaml'), `name: hides\ntitle: "\\e[8mhidden"\n${rest}`);
+  const { all } = execaSync(
+    process.execPath,
+    [join(packageFolder, 'bin', 'blackstart.js'), ...args],
+    {
+      cwd: folder,
+      env: { FORCE_COLOR: '1', NO_COLOR: undefined },
+      all: true,
+      reject: false,
+    },
+  );
+  expect(all).toContain('\\x1b[8mhidden');
+  expect(all).not.toContain('\x1b[8m');
+});
+
+test('a report has its colours', () => {
+  const history = join(packageFolder, 'fixtures', 'released', 'fe39ce9', 'run', 'history.jsonl');
+  const args = [join(packageFolder, 'bin', 'blackstart.js'), 'judge', history];
+  const env = { FORCE_COLOR: '1', NO_COLOR: undefined };
+  const { stdout } = execaSync(process.execPath, args, { env, reject: false });
+  expect(stdout).toContain('\x1b[1m');
+  expect(stdout).not.toContain('\\x1b');
+});
+
 /**
  * Returns the expected text if the output contains it. Otherwise, or if none is expected, the whole
  * output.

@@ -2,6 +2,7 @@ import ora from 'ora';
 import { monotonicClock } from '../../core/async/clock.ts';
 import { type Progress, withDetail } from '../../core/async/progress.ts';
 import { withWaits } from '../../core/async/waits.ts';
+import { printable } from '../../core/text/printable.ts';
 import type { Confirm } from '../../platforms/docker/setup/ensure-docker.ts';
 import { type Interruption, onInterruption } from '../interruption.ts';
 import { plainLines, stampsFromNow } from './plain-lines.ts';
@@ -36,7 +37,7 @@ function spinnerLine(): Activity {
   const spinner = ora({ stream: process.stderr, discardStdin: false }).start('starting');
   let current = 'starting';
   const draw = () => {
-    spinner.text = `${stamp()}  ${current}`;
+    spinner.text = `${stamp()}  ${printable(current)}`;
   };
   const timer = setInterval(draw, 200);
   const repeated = withWaits(monotonicClock, (activity, detail) => {
@@ -59,7 +60,7 @@ function spinnerLine(): Activity {
     board: (lines) => {
       // Lines that do not fit on the screen could not be redrawn.
       const fitting = lines.slice(-Math.max(1, process.stderr.rows - 4));
-      spinner.suffixText = fitting.map((line) => `\n  ${line}`).join('');
+      spinner.suffixText = fitting.map((line) => `\n  ${printable(line)}`).join('');
     },
     confirm: process.stdin.isTTY === true ? askWithoutSpinner : undefined,
     [Symbol.dispose]: () => {

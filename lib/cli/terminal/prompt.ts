@@ -1,5 +1,6 @@
 import { createInterface } from 'node:readline/promises';
 import { codeOf } from '../../core/errors/errors.ts';
+import { printable } from '../../core/text/printable.ts';
 import type { Confirm } from '../../platforms/docker/setup/ensure-docker.ts';
 
 /** Prompts on the terminal. Pressing only Enter means yes. */
@@ -16,7 +17,7 @@ export const askExplicitly = async (question: string): Promise<boolean> =>
 async function answerTo(prompt: string): Promise<string> {
   const terminal = createInterface({ input: process.stdin, output: process.stderr });
   try {
-    return (await terminal.question(prompt)).trim();
+    return (await terminal.question(printable(prompt))).trim();
   } catch (error) {
     if (codeOf(error) !== 'ABORT_ERR') throw error;
     process.stderr.write('\n');

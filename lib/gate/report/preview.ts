@@ -2,6 +2,7 @@ import { styleText } from 'node:util';
 import { describeTranslation, type Translation } from '../../configuration/apply/translate.ts';
 import { differenceLine } from '../../configuration/changes/difference.ts';
 import { type ChangedSetting, isNotUnderstood } from '../../configuration/changes/settings.ts';
+import { printable } from '../../core/text/printable.ts';
 import { shortLine } from '../../core/text/short-line.ts';
 import { nounFor, plural, shortList } from '../../core/text/wording.ts';
 import { type ColourOptions, toConsole } from '../../report/document/console.ts';
@@ -50,7 +51,7 @@ export function previewReport(preview: GatePreview, { colour }: ColourOptions): 
   const { baseline, candidate, changes, settings, caveats, plan, budgetMs, versions } = preview;
   const patches = (): readonly string[] =>
     changes
-      .map(({ patch }) => shortPatchLines(patch).join('\n'))
+      .map(({ patch }) => printable(shortPatchLines(patch).join('\n')))
       .map((patch) => (colour === 'yes' ? painted(patch) : patch));
   const patchLines = changes.flatMap(({ patch }) => patch.split('\n')).length;
   const limit = budgetMs === undefined ? '' : `, for at most ${formatBudget(budgetMs)}`;
@@ -62,14 +63,15 @@ export function previewReport(preview: GatePreview, { colour }: ColourOptions): 
   const isBeyond = areUntestable(read);
   const lacksBaseline =
     baseline === describeBaseline({ kind: 'own' }) && preview.translations.length > 0;
-  return [
+  const title =
     versions === undefined
       ? formatChange(preview)
-      : `candidate ${versions.candidate} (${candidate}) against ${versions.baseline} (${baseline})`,
-    '',
-    ...(patchLines > PATCH_LINES
+      : `candidate ${versions.candidate} (${candidate}) against ${versions.baseline} (${baseline})`;
+  const diff =
+    patchLines > PATCH_LINES
       ? [`the diff has ${patchLines} lines, so only the gate's report has it, as candidate.diff`]
-      : patches()),
+      : patches();
+  const details = [
     '',
     'differences:',
     ...(versions === undefined || versions.baseline === versions.candidate
@@ -111,7 +113,8 @@ export function previewReport(preview: GatePreview, { colour }: ColourOptions): 
           formatExpectedTime(preview),
         ]
       : []),
-  ]
+  ];
+  return [printable(title), '', ...diff, ...details.map(printable)]
     .join('\n')
     .replace(/\n{3,}/g, '\n\n');
 }

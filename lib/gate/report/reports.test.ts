@@ -29,6 +29,14 @@ describe('before the first run', () => {
     );
   });
 
+  test('a colour code in a file or in its name stays text', () => {
+    const hidden = '\x1b[8mhidden';
+    const changes = literalGate().changes.map((one) => ({ ...one, patch: `+# ${hidden}` }));
+    const text = previewReport(literalGate({ changes, kept: [hidden] }), { colour: 'yes' });
+    expect(text.split('\\x1b[8mhidden')).toHaveLength(3);
+    expect(text).not.toContain(hidden);
+  });
+
   test('it lists the faults without a prediction, next to the predictions', () => {
     expect(previewReport(literalGate(), plain)).toContain(
       'no prediction for some or all workloads, so runs will measure: galera-kill (faults 2, 3)\n',

@@ -19,6 +19,7 @@ import { connectOrStart } from '../../connect-docker.ts';
 import { showActivity } from '../../terminal/activity.ts';
 import { useColour } from '../../terminal/detect.ts';
 import { printPage } from '../../terminal/print-page.ts';
+import { coloured } from '../../terminal/printable.ts';
 import { healedProjectLines } from './healed-project-lines.ts';
 import { type ClusterFlags, nameOption } from './name-option.ts';
 
@@ -89,6 +90,6 @@ async function takeDown(cluster: Cluster): Promise<RecordedRun | undefined> {
 }
 
 function print(report: Report, folder: string): void {
-  console.log(consoleReport(report, { colour: useColour(process.stdout) }));
+  console.log(coloured(consoleReport(report, { colour: useColour(process.stdout) })));
   printPage('report', join(folder, 'report.html'));
 }

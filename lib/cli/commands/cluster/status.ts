@@ -1,5 +1,6 @@
 import { Command } from 'commander';
 import { monotonicClock } from '../../../core/async/clock.ts';
+import { printable } from '../../../core/text/printable.ts';
 import { daemonNames } from '../../../history/stored-names.ts';
 import { render } from '../../../report/live/render.ts';
 import type { LiveState } from '../../../report/live/state.ts';
@@ -12,6 +13,7 @@ import {
 import { sendRequest } from '../../../tools/by-hand/daemon/client.ts';
 import type { DaemonResponse } from '../../../tools/by-hand/daemon/protocol.ts';
 import { mayRedraw, useColour } from '../../terminal/detect.ts';
+import { coloured } from '../../terminal/printable.ts';
 import { painter, screenOf } from '../../terminal/screen.ts';
 import { type ClusterFlags, nameOption } from './name-option.ts';
 
@@ -39,7 +41,9 @@ export function statusCommand(): Command {
       const cluster = runningCluster(name, process.env);
       if (watch === true) return watchStatus(cluster, json === true);
       const state = await stateOf(cluster);
-      console.log(json === true ? JSON.stringify(state, null, 2) : lines(state).join('\n'));
+      console.log(
+        json === true ? JSON.stringify(state, null, 2) : coloured(lines(state).join('\n')),
+      );
     });
 }
 
@@ -55,7 +59,7 @@ function lines({ folder, live }: ClusterStatus): readonly string[] {
   const colour = useColour(process.stdout);
   const columns = (process.stdout.columns ?? WIDTH) - 1;
   const text = render(liveState(live), { columns, rows: Number.MAX_SAFE_INTEGER, colour });
-  return [...text, ...(folder === '' ? [] : ['', `recorded in ${folder}`])];
+  return [...text, ...(folder === '' ? [] : ['', `recorded in ${printable(folder)}`])];
 }
 
 /** Shows all clusters. For one without a daemon, it shows what happened to it. */
@@ -77,10 +81,12 @@ async function showAll(all: readonly Cluster[], json: boolean): Promise<void> {
   }
   const texts = shown.map(({ cluster, state }) =>
     state === undefined
-      ? `! ${clusterGoneError(cluster).message}\n  next: ${clusterGoneError(cluster).hint}`
+      ? printable(
+          `! ${clusterGoneError(cluster).message}\n  next: ${clusterGoneError(cluster).hint}`,
+        )
       : lines(state).join('\n'),
   );
-  console.log(texts.join('\n\n'));
+  console.log(coloured(texts.join('\n\n')));
 }
 
 /** Refreshes the status: in place on a terminal, otherwise by printing it again. */
@@ -95,7 +101,7 @@ async function watchStatus(cluster: Cluster, json: boolean): Promise<void> {
     while (!stopping.signal.aborted) {
       const state = await stateOf(cluster);
       if (json) console.log(JSON.stringify(state));
-      else if (!isDrawn) console.log(`${lines(state).join('\n')}\n`);
+      else if (!isDrawn) console.log(coloured(`${lines(state).join('\n')}\n`));
       else if (screen.isIdle()) {
         const { columns, rows } = screen;
         const sheet = { columns: columns - 1, rows: rows - 1, colour: useColour(process.stdout) };

@@ -22,6 +22,7 @@ import { toMarkdown } from '../../../report/document/markdown.ts';
 import { loadScenarios } from '../../../run/selection/suites.ts';
 import { onInterruption } from '../../interruption.ts';
 import { useColour } from '../../terminal/detect.ts';
+import { coloured } from '../../terminal/printable.ts';
 import { gateFiles } from './gate-files.ts';
 import { budgetOf, type CandidateFlags, type GateFlags, withProgress } from './gate-output.ts';
 import { gateProject } from './gate-project.ts';
@@ -147,9 +148,9 @@ async function gateAsUser(mutation: Mutation, given: CandidateFlags): Promise<nu
   });
 }
 
-function formatted(table: MutationTable, { json, format }: MutationFlags): string {
+function formatted(table: MutationTable, { json, format }: MutationFlags): string | object {
   if (json === true || format === 'json') return JSON.stringify(mutationsJson(table), null, 2);
   const document = mutationsDocument(table);
   if (format === 'markdown') return toMarkdown(document);
-  return `\n${toConsole(document.content, { colour: useColour(process.stdout) })}`;
+  return coloured(`\n${toConsole(document.content, { colour: useColour(process.stdout) })}`);
 }

@@ -35,6 +35,7 @@ import { choicesOf } from '../../options/versions.ts';
 import { showActivity } from '../../terminal/activity.ts';
 import { useColour } from '../../terminal/detect.ts';
 import { printPage } from '../../terminal/print-page.ts';
+import { coloured } from '../../terminal/printable.ts';
 
 export interface GateFlags extends ShardFlags {
   readonly baseline?: string;
@@ -115,8 +116,8 @@ function writeWithoutRuns(
   if (format === 'console') printPage('report', files.html);
 }
 
-export const formats: Readonly<Record<Format, (report: GateReport) => string>> = {
-  console: (report) => `\n${gateConsole(report, { colour: useColour(process.stdout) })}`,
+export const formats: Readonly<Record<Format, (report: GateReport) => string | object>> = {
+  console: (report) => coloured(`\n${gateConsole(report, { colour: useColour(process.stdout) })}`),
   json: (report) => JSON.stringify(gateJson(report), null, 2),
   markdown: gateMarkdown,
   html: gateHtml,
@@ -160,7 +161,7 @@ export const budgetOf = ({ budget, trials }: GateFlags): number | undefined =>
 
 /** Prints what is known before the first run. With another format than the console's, it goes to standard error. */
 export function printPreview(preview: GatePreview, { format, dryRun }: CandidateFlags): void {
-  const text = previewReport(preview, { colour: useColour(process.stdout) });
+  const text = coloured(previewReport(preview, { colour: useColour(process.stdout) }));
   if (dryRun === true && format === 'json') {
     console.log(
       JSON.stringify(

@@ -10,6 +10,7 @@ import { consoleReport, markdownReport } from '../../../report/run/document.ts';
 import { readHistoryFile } from '../../../run/recording/history-file.ts';
 import { readAssertions } from '../../../run/selection/assertions-file.ts';
 import { useColour } from '../../terminal/detect.ts';
+import { coloured } from '../../terminal/printable.ts';
 
 /** The formats of `--format`. Each prints the same content as the file in a run's folder. */
 const formats: Readonly<Record<string, (report: Report) => string>> = {
@@ -50,7 +51,8 @@ export function judgeCommand(exit: (code: number) => void): Command {
         console.log(JSON.stringify(results.length === 1 ? results[0] : results, null, 2));
       } else {
         const colour = useColour(process.stdout);
-        for (const report of reports) console.log(consoleReport(report, { colour, verbose }));
+        for (const report of reports)
+          console.log(coloured(consoleReport(report, { colour, verbose })));
         const scenarios = Map.groupBy(reports, ({ history }) => history.header.scenario);
         for (const trials of scenarios.values())
           if (trials.length > 1) console.log(`\n${trialsReport(trials)}`);

@@ -24,6 +24,7 @@ import type { ShardFlags } from '../../options/shards.ts';
 import { choicesOf } from '../../options/versions.ts';
 import { useColour } from '../../terminal/detect.ts';
 import { printPage } from '../../terminal/print-page.ts';
+import { coloured } from '../../terminal/printable.ts';
 import { showGroup } from '../../terminal/show-group.ts';
 import { type ShownTrial, showTrial } from '../../terminal/show-trial.ts';
 import type { DryRunFlags } from './dry-run.ts';
@@ -160,7 +161,8 @@ async function runAll(
   const reports: Report[] = [];
   const ended: EndedRun[] = [];
   const colour = useColour(flags.json ? process.stderr : process.stdout);
-  const printEnd = (content: Content) => printerOf(flags)(`\n${toConsole(content, { colour })}`);
+  const printEnd = (content: Content) =>
+    printerOf(flags)(coloured(`\n${toConsole(content, { colour })}`));
   try {
     for await (const { job, report, end } of runTrials(trials, display, flags)) {
       reports.push(report);
@@ -184,7 +186,7 @@ const printerOf = ({ json }: RunFlags) => (json ? console.error : console.log);
 
 function print({ report, folder, files }: RunResult, { keep, verbose }: RunFlags): void {
   const here = (path: string) => relative(process.cwd(), path) || path;
-  console.log(consoleReport(report, { colour: useColour(process.stdout), verbose }));
+  console.log(coloured(consoleReport(report, { colour: useColour(process.stdout), verbose })));
   printPage('report', files.html);
   if (verbose) console.log(`  history and logs: ${here(folder)}`);
   if (keep === true)
