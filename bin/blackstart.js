@@ -9,6 +9,11 @@ const ERROR = 3;
 
 // A test that starts this script runs from node_modules, so they must not be reinstalled then.
 if (process.env.VITEST === undefined) await prepare();
+// lib/cli/interruption.ts takes over once it is loaded.
+process.on('SIGINT', () => {
+  console.error('\nblackstart: interrupted by SIGINT');
+  process.exit(ERROR);
+});
 const source = new URL('../lib/cli/main.ts', import.meta.url);
 const built = new URL('../lib/cli/main.js', import.meta.url);
 

@@ -46,6 +46,7 @@ async function install() {
   const { error, output, signal } = await runNpm();
   if (signal !== undefined) {
     release();
+    console.error(`\nblackstart: interrupted by ${signal}`);
     process.exit(128 + constants.signals[signal]);
   }
   if (error) {

@@ -1,6 +1,7 @@
 import { existsSync } from 'node:fs';
 import { extname } from 'node:path';
 import { Command, CommanderError } from 'commander';
+import { signalsHandled, unlessInterrupted } from '../core/async/signals.ts';
 import { UsageError } from '../core/errors/errors.ts';
 import { takeWriteError } from '../core/errors/write-errors.ts';
 import { packageFolder } from '../core/package-folder.ts';
@@ -14,6 +15,7 @@ import { importUserFile } from '../core/user-files/import.ts';
 import { PROJECT_FILE } from '../core/user-files/project-file.ts';
 import { exitCodes } from '../judge/verdict/verdict.ts';
 import { addCommands } from './command-list.ts';
+import { interrupted } from './interruption.ts';
 import { withVersion } from './version.ts';
 
 const USAGE = 64;
@@ -25,6 +27,7 @@ const HELP_COLUMNS = 100;
 /** Runs a command line and returns its exit code. */
 export async function commandLine(argv: readonly string[]): Promise<number> {
   const code = await runCommand(argv);
+  await signalsHandled();
   const unwritten = takeWriteError();
   // Standard output has the result, so this error is never JSON.
   return unwritten === undefined ? code : reportError(unwritten, false);
@@ -51,6 +54,8 @@ async function runCommand(argv: readonly string[]): Promise<number> {
     program.enablePositionalOptions();
   let beside: number | undefined;
   program.hook('preAction', async (_, command) => {
+    // Loading the command has kept this process from hearing Ctrl-C.
+    await signalsHandled();
     beside = await besideEngine(command, argv);
     // Commander has no other way to skip an action.
     if (beside !== undefined) throw new Error('the command has run beside Docker');
@@ -65,7 +70,9 @@ async function runCommand(argv: readonly string[]): Promise<number> {
     await program.parseAsync([...argv], { from: 'user' });
     return code;
   } catch (error) {
-    return beside ?? reportError(error, argv.includes('--json'));
+    return (
+      beside ?? reportError(await unlessInterrupted(error, interrupted), argv.includes('--json'))
+    );
   }
 }
 

@@ -1,4 +1,9 @@
-import { HarnessError } from '../core/errors/errors.ts';
+import {
+  ENDING_SIGNALS,
+  interruptedBy,
+  onUntakenCtrlC,
+  takeSignals,
+} from '../core/async/signals.ts';
 
 /** An AbortSignal that process signals trigger. */
 export interface Interruption extends Disposable {
@@ -7,6 +12,15 @@ export interface Interruption extends Disposable {
 
 /** A signal to the process group arrives twice: directly, and forwarded by the parent. */
 const SAME_SIGNAL_MS = 1_000;
+const ERROR = 3;
+
+const controller = new AbortController();
+let firstAt = Number.NEGATIVE_INFINITY;
+
+const isSameSignal = (): boolean => performance.now() - firstAt <= SAME_SIGNAL_MS;
+
+/** Aborted once the command has been interrupted. It stays so for all later steps. */
+export const interrupted: AbortSignal = controller.signal;
 
 /**
  * Turns the first SIGINT, SIGTERM or SIGHUP into an abort, so that a run undoes what it did and
@@ -17,27 +31,23 @@ const SAME_SIGNAL_MS = 1_000;
 export function onInterruption(
   say = (text: string): void => console.error(`\n${text}`),
 ): Interruption {
-  const controller = new AbortController();
-  let firstAt = 0;
-  const interrupt = (name: NodeJS.Signals) => {
-    if (controller.signal.aborted) {
-      if (performance.now() - firstAt > SAME_SIGNAL_MS) process.exit(3);
-      return;
-    }
+  const taken = takeSignals(ENDING_SIGNALS, (name) => {
+    if (isSameSignal()) return;
+    if (interrupted.aborted) process.exit(ERROR);
     firstAt = performance.now();
-    say(`${name}: undoing faults and cleaning up; repeat the signal to stop immediately`);
-    controller.abort(
-      new HarnessError('INTERRUPTED', `the run was interrupted by ${name}`, {
-        hint: 'Start it again; nothing was left behind.',
-      }),
+    say(
+      `interrupted by ${name}: undoing faults and cleaning up; repeat the signal to stop immediately`,
     );
-  };
-  const names = ['SIGINT', 'SIGTERM', 'SIGHUP'] as const;
-  for (const name of names) process.on(name, interrupt);
-  return {
-    signal: controller.signal,
-    [Symbol.dispose]: () => {
-      for (const name of names) process.off(name, interrupt);
-    },
-  };
+    controller.abort(interruptedBy(name));
+  });
+  return { signal: interrupted, [Symbol.dispose]: () => taken[Symbol.dispose]() };
+}
+
+/** Lets Ctrl-C end the process at once whenever it has nothing to undo. */
+export function exitOnCtrlC(): void {
+  onUntakenCtrlC(() => {
+    if (isSameSignal()) return;
+    console.error('\nblackstart: interrupted by SIGINT');
+    process.exit(ERROR);
+  });
 }

@@ -1,6 +1,7 @@
 import './short-pauses.ts';
 import './compile-cache.js';
 import { commandLine, reportError } from './command-line.ts';
+import { exitOnCtrlC } from './interruption.ts';
 import { filterConsoleOutput } from './terminal/printable.ts';
 
 const streams = [process.stdout, process.stderr];
@@ -9,6 +10,7 @@ let firstCode: number | undefined;
 // A reader that exits early (`| head`) is not a failure.
 for (const stream of streams) stream.on('error', () => {});
 filterConsoleOutput();
+exitOnCtrlC();
 
 // Node exits with 1 on an uncaught exception, which would be mistaken for the verdict `fail`.
 process.on('uncaughtException', (error) => endProcess(reportError(error, false)));

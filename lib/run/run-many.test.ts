@@ -69,3 +69,14 @@ test('the runs of a series do not write to the step summary', ({ onTestFinished 
   onTestFinished(() => void vi.unstubAllEnvs());
   expect(inSeries('sweep').env).not.toHaveProperty('GITHUB_STEP_SUMMARY');
 });
+
+test('a job that fails after an interruption has its reason', async () => {
+  const interruption = new AbortController();
+  const error = new Error('stopped');
+  const outcomes = runMany(jobs.slice(0, 1), {
+    ...refused(),
+    signal: interruption.signal,
+    onStart: () => interruption.abort(error),
+  });
+  expect(await Array.fromAsync(outcomes)).toEqual([{ job: jobs[0], error }]);
+});

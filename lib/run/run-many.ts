@@ -1,4 +1,5 @@
 import { join, resolve } from 'node:path';
+import { unlessInterrupted } from '../core/async/signals.ts';
 import { makeFolder } from '../core/errors/write-errors.ts';
 import type { Scenario } from '../model/scenario/scenario.ts';
 import { recordInChild } from './own-process.ts';
@@ -56,7 +57,7 @@ export async function* runMany<J extends Job>(
     for (const job of jobs) {
       const outcome = runJob(job, options).then(
         (result) => ({ job, ...result }),
-        (error: unknown) => ({ job, error }),
+        async (error: unknown) => ({ job, error: await unlessInterrupted(error, signal) }),
       );
       running.set(job, outcome);
       if (running.size >= atOnce) yield await nextOutcome();

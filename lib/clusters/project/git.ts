@@ -1,5 +1,5 @@
 // Queries git. Outside a repository, nothing is tracked, ignored or committed.
-import { loadExeca } from '../../core/run-program.ts';
+import { runProgramSync } from '../../core/run-program.ts';
 
 interface GitOptions {
   readonly env?: Readonly<Record<string, string>>;
@@ -12,10 +12,9 @@ export function git(
   words: readonly string[],
   { env = {}, input = '' }: GitOptions = {},
 ): string | undefined {
-  const { exitCode, stdout } = loadExeca().execaSync('git', ['-C', folder, ...words], {
+  const { exitCode, stdout } = runProgramSync('git', ['-C', folder, ...words], {
     env,
     input,
-    reject: false,
     stripFinalNewline: false,
   });
   return exitCode === 0 ? stdout : undefined;

@@ -5,7 +5,7 @@ import { pathToFileURL } from 'node:url';
 import { HarnessError, messageOf, UsageError } from '../errors/errors.ts';
 import { displayPath, userLocationIn, userLocationOf } from '../errors/stack-traces.ts';
 import { packageFolder } from '../package-folder.ts';
-import { loadExeca } from '../run-program.ts';
+import { runProgramSync } from '../run-program.ts';
 
 /**
  * Imports a file of the user's project, such as a suite.
@@ -68,8 +68,7 @@ const isCommonJs = ({ stack = '' }: SyntaxError): boolean => stack.includes('mod
  */
 function placeByNode(path: string, thrown: unknown): string | undefined {
   if (!(thrown instanceof SyntaxError)) return undefined;
-  const { stderr = '' } = loadExeca().execaSync(process.execPath, [resolve(path)], {
-    reject: false,
+  const { stderr } = runProgramSync(process.execPath, [resolve(path)], {
     timeout: 10_000,
   });
   return userLocationIn(stderr);

@@ -1,4 +1,3 @@
-import { setImmediate } from 'node:timers/promises';
 import { describeError } from '../../core/text/describe-error.ts';
 import type { GateRun } from '../verdict/gate-run.ts';
 import type { GateJudgement } from '../verdict/judgement.ts';
@@ -6,17 +5,6 @@ import { brokenRun } from './from-report.ts';
 
 /** The reason of the verdict `error` after a signal. */
 export const INTERRUPTED = 'the gate was interrupted, so it has no result for the change';
-
-/**
- * Throws the reason of a signal, also of one that came while the process was computing. Ctrl-C kills the programs that
- * Blackstart is waiting for too. Their failure can be known before the signal is, and says nothing about the project.
- */
-export async function throwIfInterrupted(signal: AbortSignal | undefined): Promise<void> {
-  if (signal === undefined) return;
-  // Node.js handles a signal only in the next turn of the event loop.
-  await setImmediate().then(() => setImmediate());
-  signal.throwIfAborted();
-}
 
 /** A run that has ended after the signal is no evidence. */
 export function interruptedRun(run: GateRun, reason: unknown): GateRun {

@@ -1,4 +1,5 @@
 import type { Clock } from '../../core/async/clock.ts';
+import { throwIfInterrupted } from '../../core/async/signals.ts';
 import { codeOf, failedToBegin } from '../../core/errors/errors.ts';
 import type { Usage } from '../../history/usage.ts';
 import type { Arm } from '../diff/arms.ts';
@@ -17,7 +18,7 @@ import type { Need } from '../verdict/regressions.ts';
 import { type NextRun, nextRun } from '../verdict/rehearsal/controls.ts';
 import { type BeforeSamplesOptions, beforeSamples, rehearse } from './before-samples.ts';
 import { brokenRun } from './from-report.ts';
-import { interruptedJudgement, interruptedRun, throwIfInterrupted } from './interrupted.ts';
+import { interruptedJudgement, interruptedRun } from './interrupted.ts';
 import type { PairPlan } from './pair-state.ts';
 import type { Runner } from './run-control.ts';
 import { type PairEvents, type SamplePairsOptions, samplePairs } from './sample-pairs.ts';

@@ -1,3 +1,4 @@
+import { unlessInterrupted } from '../../core/async/signals.ts';
 import { describeError } from '../../core/text/describe-error.ts';
 import type { Restart } from '../../history/format/run-events.ts';
 import type { EventOf } from '../../history/history.ts';
@@ -72,9 +73,13 @@ async function diagnose(
   timeline: Timeline,
   { platform, recorder, signal, folder }: RunPhasesOptions,
 ): Promise<Pick<EventOf<'end'>, 'outcome' | 'error'>> {
+  const cause = await unlessInterrupted(thrown, signal);
   const outcome = signal?.aborted === true ? 'interrupted' : 'error';
   const platformFailure = outcome === 'error' ? await platform.diagnose() : undefined;
-  const error = describeError(platformFailure ?? platform.failed?.reason ?? thrown, folder);
+  const error = describeError(
+    platformFailure ?? (outcome === 'error' ? platform.failed?.reason : undefined) ?? cause,
+    folder,
+  );
   if (outcome === 'error') {
     // Sampling starts with the load, so only this sample can show that the host was too slow for
     // the cluster to form.

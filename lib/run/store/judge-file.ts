@@ -1,3 +1,4 @@
+import { interruptibly } from '../../core/async/signals.ts';
 import { measures } from '../../judge/measures/index.ts';
 import { type Report, reportOf } from '../../judge/verdict/report.ts';
 import { readHistoryFile } from '../recording/history-file.ts';
@@ -10,5 +11,6 @@ import { readHistoryFile } from '../recording/history-file.ts';
  * @throws UsageError if there is no history to read. A damaged one gives an inconclusive report.
  */
 export async function judgeFile(path: string, rest?: string): Promise<Report> {
-  return reportOf(await readHistoryFile(path, rest), measures);
+  const history = await readHistoryFile(path, rest);
+  return interruptibly(() => reportOf(history, measures));
 }

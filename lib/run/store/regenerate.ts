@@ -1,12 +1,13 @@
 import { readdirSync, statSync } from 'node:fs';
 import { basename, join, resolve } from 'node:path';
+import { interruptibly } from '../../core/async/signals.ts';
 import { messageOf, UsageError } from '../../core/errors/errors.ts';
 import type { Report } from '../../judge/verdict/report.ts';
 import { pageWithoutHistory } from '../../report/html/index.ts';
 import { judgeFile } from './judge-file.ts';
 import { withLastPass } from './last-pass.ts';
 import { writeResultFile } from './report-file.ts';
-import { reportFiles, writeReportFiles } from './write.ts';
+import { reportFiles, reportTexts, writeReportFiles } from './write.ts';
 
 /**
  * The result of regenerating a run's reports. `report` is undefined if the folder has no readable
@@ -32,7 +33,7 @@ export async function regenerateReports(folder: string): Promise<RegeneratedRepo
   const { html } = reportFiles(folder);
   try {
     const report = await withLastPass(await judgeFile(join(folder, 'history.jsonl')), folder);
-    writeReportFiles(report, folder);
+    writeReportFiles(report, folder, await interruptibly(() => reportTexts(report)));
     return { html, report, because: undefined };
   } catch (error) {
     if (!(error instanceof UsageError)) throw error;

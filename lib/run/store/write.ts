@@ -28,8 +28,12 @@ export const reportFiles = (folder: string): ReportFiles => ({
 });
 
 /** Writes as many of a run's reports as its folder takes, replacing existing ones. Returns the first failure. */
-export const writeReportFiles = (report: Report, folder: string): HarnessError | undefined =>
-  Object.entries(reportTexts(report))
+export const writeReportFiles = (
+  report: Report,
+  folder: string,
+  texts = reportTexts(report),
+): HarnessError | undefined =>
+  Object.entries(texts)
     .map(([name, text]) => writeResultFile(join(folder, name), text))
     .find((error) => error !== undefined);
 

@@ -1,6 +1,7 @@
 import { writeFileSync } from 'node:fs';
 import { Command } from 'commander';
 import { monotonicClock } from '../../../core/async/clock.ts';
+import { takeSignals } from '../../../core/async/signals.ts';
 import { messageOf, UsageError } from '../../../core/errors/errors.ts';
 import { duration } from '../../../core/schema/duration.ts';
 import { platformPlanOf } from '../../../model/scenario/topology.ts';
@@ -85,9 +86,7 @@ function write(file: string, bytes: Buffer): void {
 /** Waits for the given time, or until Ctrl-C. */
 async function waitOrInterrupt(forMs: number | undefined): Promise<void> {
   const stopping = new AbortController();
-  const stop = () => stopping.abort();
-  process.once('SIGINT', stop);
+  using _ = takeSignals(['SIGINT'], () => stopping.abort());
   const longestMs = 24 * 3_600_000;
   await monotonicClock.sleep(forMs ?? longestMs, stopping.signal).catch(() => 'stopped by Ctrl-C');
-  process.off('SIGINT', stop);
 }

@@ -1,5 +1,6 @@
 import { Command } from 'commander';
 import { monotonicClock } from '../../../core/async/clock.ts';
+import { takeSignals } from '../../../core/async/signals.ts';
 import { printable } from '../../../core/text/printable.ts';
 import { daemonNames } from '../../../history/stored-names.ts';
 import { render } from '../../../report/live/render.ts';
@@ -95,8 +96,11 @@ async function watchStatus(cluster: Cluster, json: boolean): Promise<void> {
   const screen = screenOf(process.stdout);
   const block = painter(screen);
   const stopping = new AbortController();
-  const stop = () => stopping.abort();
-  process.once('SIGINT', stop);
+  using taken = takeSignals(['SIGINT'], () => {
+    stopping.abort();
+    // A second Ctrl-C ends the wait for a daemon that does not answer.
+    taken[Symbol.dispose]();
+  });
   try {
     while (!stopping.signal.aborted) {
       const state = await stateOf(cluster);
@@ -110,7 +114,6 @@ async function watchStatus(cluster: Cluster, json: boolean): Promise<void> {
       await monotonicClock.sleep(EVERY_MS, stopping.signal).catch(() => 'stopped by Ctrl-C');
     }
   } finally {
-    process.off('SIGINT', stop);
     // The last frame stays on the screen.
     if (isDrawn) await screen.flushed();
   }

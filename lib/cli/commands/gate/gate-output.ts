@@ -1,4 +1,5 @@
 import { resolve } from 'node:path';
+import { throwIfInterrupted } from '../../../core/async/signals.ts';
 import { HarnessError } from '../../../core/errors/errors.ts';
 import {
   type CompareOptions,
@@ -22,7 +23,7 @@ import {
   writeFilesVerdict,
 } from '../../../gate/report/without-runs.ts';
 import { containerRunner } from '../../../gate/run/container-runner.ts';
-import { INTERRUPTED, throwIfInterrupted } from '../../../gate/run/interrupted.ts';
+import { INTERRUPTED } from '../../../gate/run/interrupted.ts';
 import { gateNames } from '../../../history/stored-names.ts';
 import { newRunId } from '../../../run/run-id.ts';
 import type { VersionChoices } from '../../../run/selection/with-versions.ts';

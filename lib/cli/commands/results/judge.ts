@@ -1,4 +1,5 @@
 import { Command, Option } from 'commander';
+import { interruptibly } from '../../../core/async/signals.ts';
 import { UsageError } from '../../../core/errors/errors.ts';
 import { measures } from '../../../judge/measures/index.ts';
 import { type Report, reportOf } from '../../../judge/verdict/report.ts';
@@ -41,7 +42,8 @@ export function judgeCommand(exit: (code: number) => void): Command {
       const assertions = expect === undefined ? undefined : readAssertions(expect);
       const reports: Report[] = [];
       for (const path of paths) {
-        reports.push(reportOf(await readHistoryFile(path), measures, assertions));
+        const history = await readHistoryFile(path);
+        reports.push(await interruptibly(() => reportOf(history, measures, assertions)));
       }
       const print = formats[format ?? ''];
       if (print !== undefined) {

@@ -4,6 +4,7 @@ import { Command, Option } from 'commander';
 import { findInFiles } from '../../../clusters/init/files/clusters.ts';
 import type { Findings, Proposed } from '../../../clusters/init/findings.ts';
 import { projectFileFor } from '../../../clusters/init/project-file.ts';
+import { throwIfInterrupted } from '../../../core/async/signals.ts';
 import { codeOf, HarnessError, UsageError } from '../../../core/errors/errors.ts';
 import { packageFolder } from '../../../core/package-folder.ts';
 import { PROJECT_FILE, SCHEMA_FILE } from '../../../core/user-files/project-file.ts';
@@ -148,7 +149,7 @@ async function inspect(
   } catch (error) {
     // The run's own error for an interruption is kept, because its hint may name a log.
     if (codeOf(error) === 'INTERRUPTED') throw error;
-    activity.signal.throwIfAborted();
+    await throwIfInterrupted(activity.signal);
     if (!(error instanceof HarnessError)) throw error;
     if (read.platform.init.servicesKey === undefined)
       return `warning: the project could not be started: ${error.message}\n  ${startHint(error)}`;

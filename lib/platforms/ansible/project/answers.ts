@@ -12,7 +12,7 @@ import {
 import { homedir } from 'node:os';
 import { extname, join } from 'node:path';
 import { HarnessError, UsageError } from '../../../core/errors/errors.ts';
-import { loadExeca } from '../../../core/run-program.ts';
+import { runProgramSync } from '../../../core/run-program.ts';
 import { IMAGES_FOLDER } from '../../docker/images/built-in.ts';
 import type { Outline } from '../changes/outline.ts';
 import { linksOf, programFiles } from '../controller/contents.ts';
@@ -126,10 +126,9 @@ function ask<Reply>(
   questions: readonly Question[],
 ): readonly [Reply | ErrorReply, ...(Reply | ErrorReply)[]] {
   const main = join(import.meta.dirname, `ask-main${extname(import.meta.filename)}`);
-  const { exitCode, signal, stdout } = loadExeca().execaSync(process.execPath, [main, what], {
+  const { exitCode, signal, stdout } = runProgramSync(process.execPath, [main, what], {
     input: JSON.stringify(questions),
     stderr: 'inherit',
-    reject: false,
     maxBuffer: 2 ** 28,
   });
   if (exitCode === 0) return JSON.parse(stdout);

@@ -1,6 +1,6 @@
 import { parseDocument } from 'yaml';
 import { z } from 'zod';
-import { loadExeca } from '../../../core/run-program.ts';
+import { runProgramSync } from '../../../core/run-program.ts';
 import type { ComposeSource, Definition } from './plan.ts';
 import { composeCommand, composeInput, composeSurroundings, messagesIn } from './program.ts';
 
@@ -93,11 +93,10 @@ export function composeConfig(
     ...options,
   ];
   const { cwd, env } = composeSurroundings(source);
-  const { exitCode, stdout, stderr, originalMessage } = loadExeca().execaSync(program, words, {
+  const { exitCode, stdout, stderr, originalMessage } = runProgramSync(program, words, {
     cwd,
     env: { ...env, ...variables },
     input: override,
-    reject: false,
     stripFinalNewline: false,
     timeout: RESOLVES_WITHIN_MS,
     maxBuffer: MAX_OUTPUT_BYTES,

@@ -10,6 +10,7 @@ import { tmpdir } from 'node:os';
 import { dirname, isAbsolute, join, posix, relative, resolve, sep } from 'node:path';
 import type Docker from 'dockerode';
 import type { Progress } from '../../../core/async/progress.ts';
+import { ENDING_SIGNALS, takeSignals } from '../../../core/async/signals.ts';
 import { HarnessError, UsageError } from '../../../core/errors/errors.ts';
 import { packageFolder } from '../../../core/package-folder.ts';
 import { loadExeca, runProgram } from '../../../core/run-program.ts';
@@ -180,10 +181,8 @@ async function onTerminal(
   });
   const forward = (signal: NodeJS.Signals): void =>
     void runProgram('docker', ['exec', id, 'beside', 'signal', name, signal], { reject: false });
-  const signals = ['SIGINT', 'SIGTERM', 'SIGHUP'] as const;
-  for (const signal of signals) process.on(signal, forward);
+  using _ = takeSignals(ENDING_SIGNALS, forward);
   await child;
-  for (const signal of signals) process.off(signal, forward);
 }
 
 /** The exit code is read from the container, because `docker` ends with 1 for its own errors, which means `fail`. */
