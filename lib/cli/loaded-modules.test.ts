@@ -18,11 +18,14 @@ registerHooks({
 process.on('exit', () => console.error(JSON.stringify([...loaded, ...process.moduleLoadList])));`;
 
 /** What a command loads: packages by name, files by their path in Blackstart, and the internal modules of Node.js. */
-function loadedBy(...args: readonly string[]): readonly string[] {
+function loadedBy(
+  command: string,
+  files: Readonly<Record<string, string>> = {},
+): readonly string[] {
   const hook = `--import=data:text/javascript,${encodeURIComponent(PRINT_LOADED)}`;
   const program = join(packageFolder, 'bin', 'blackstart.js');
-  const { stderr } = execaSync(process.execPath, [hook, program, ...args], {
-    cwd: temporaryFolder({}),
+  const { stderr } = execaSync(process.execPath, [hook, program, ...command.split(' ')], {
+    cwd: temporaryFolder(files),
   });
   const names: readonly string[] = JSON.parse(stderr);
   return names.map((name) =>
@@ -46,18 +49,31 @@ test.for([
   ['list', 'suites/redis/basic.ts'],
   ['run galera-kill --dry-run', 'lib/run/plan-run.ts'],
 ] as const)('%s loads nothing that only a run needs', ([command, needed]) => {
-  const loaded = loadedBy(...command.split(' '));
+  const loaded = loadedBy(command);
   expect(loaded).toContain(needed);
   expect(loaded.filter((name) => FOR_RUNS.includes(name))).toEqual([]);
 });
 
 test('a built-in scenario is found without the suites of other systems', () => {
-  const suites = loadedBy('run', 'redis-primary-returns-empty', '--dry-run').filter((name) =>
+  const suites = loadedBy('run redis-primary-returns-empty --dry-run').filter((name) =>
     name.startsWith('suites/'),
   );
   expect(new Set(suites.map(dirname)).difference(new Set(['suites/support']))).toEqual(
     new Set(['suites/redis']),
   );
+});
+
+test('a scenario of blackstart.yaml is found without the built-in suites', () => {
+  const project = {
+    name: 'blackout',
+    title: 'Nothing happens',
+    topology: 'galera',
+    workloads: ['set'],
+    schedule: [],
+    expect: [],
+  };
+  const loaded = loadedBy('list blackout', { 'blackstart.yaml': JSON.stringify(project) });
+  expect(loaded.filter((name) => name.startsWith('suites/'))).toEqual([]);
 });
 
 test('from the second start on, a checkout needs no TypeScript compiler', () => {

@@ -21,7 +21,7 @@ import { inMs, table, targetLine } from './tables.ts';
 
 const RUNS = 10_000;
 const RUNS_A_NIGHT = 100;
-const REPEATS = 5;
+const REPEATS = 3;
 const TARGET_MS = 1_000;
 
 /** A real run of the control plane, whose results are the largest of the built-in scenarios. */

@@ -1,7 +1,7 @@
 import { mkdtempSync, rmSync, writeFileSync } from 'node:fs';
 import { tmpdir } from 'node:os';
 import { join } from 'node:path';
-import { afterEach, beforeEach, expect, test } from 'vitest';
+import { afterEach, beforeEach, expect, onTestFinished, test } from 'vitest';
 import { namedScenarios } from './from-arguments.ts';
 
 let folder: string;
@@ -39,4 +39,18 @@ test.for([
   await expect(namedScenarios([path], undefined)).rejects.toMatchObject({
     hint: expect.stringContaining(hint),
   });
+});
+
+test('beside a blackstart.yaml, a name is that of a built-in scenario or else of the file', async () => {
+  const before = process.cwd();
+  process.chdir(folder);
+  onTestFinished(() => process.chdir(before));
+  const filesOf = async (...names: readonly string[]) =>
+    (await namedScenarios(names, undefined)).map(({ file }) => file);
+  put('blackstart.yaml', 'galera-kill');
+  expect(await filesOf('galera-kill')).toEqual([undefined]);
+  put('blackstart.yaml', 'galera-kilt');
+  expect(await filesOf('galera-kilt', 'galera-kill')).toEqual(['blackstart.yaml', undefined]);
+  await expect(filesOf('galera-kil')).rejects.toThrow("did you mean 'galera-kilt'");
+  await expect(filesOf('galeea-kill')).rejects.toThrow('galera-kill');
 });

@@ -5,7 +5,7 @@ import { PROJECT_FILE } from '../../core/user-files/project-file.ts';
 import type { Scenario } from '../../model/scenario/scenario.ts';
 import { readScenarios } from '../../scenario/files/read-scenario.ts';
 import { isFileReference } from '../../scenario/files/several-scenarios.ts';
-import { chooseScenarios, loadScenarios, loadScenariosNamed } from './suites.ts';
+import { chooseScenarios, loadScenarios, loadScenariosNamed, mayBeBuiltIn } from './suites.ts';
 
 /**
  * The scenarios on a command line, in its order. Each argument is a scenario name, a YAML or JSON
@@ -19,15 +19,22 @@ export async function namedScenarios(
   const hasProject = suites === undefined && existsSync(PROJECT_FILE);
   if (names.length === 0) return hasProject ? readScenarios(PROJECT_FILE) : loadScenarios(suites);
   const bare = names.filter((name) => !isPath(name));
-  const known = bare.length === 0 ? [] : await loadScenariosNamed(bare, suites);
-  return eachOf(names, (name) => {
-    if (known.some((scenario) => scenario.name === name)) return chooseScenarios(known, [name]);
-    return (
-      scenariosAt(name) ??
-      chooseScenarios([...(hasProject ? readScenarios(PROJECT_FILE) : []), ...known], [name])
-    );
-  });
+  const ofSuites = await loadScenariosNamed(hasProject ? bare.filter(mayBeBuiltIn) : bare, suites);
+  const others = bare.filter((name) => !isAmong(ofSuites, name) && !isFolder(name));
+  const ofProject = hasProject && others.length > 0 ? readScenarios(PROJECT_FILE) : [];
+  // The error for an unknown name suggests the similar ones of all scenarios.
+  const known = others.every((name) => isAmong(ofProject, name))
+    ? ofSuites
+    : await loadScenarios(suites);
+  return eachOf(names, (name) =>
+    isAmong(known, name)
+      ? chooseScenarios(known, [name])
+      : (scenariosAt(name) ?? chooseScenarios([...ofProject, ...known], [name])),
+  );
 }
+
+const isAmong = (scenarios: readonly Scenario[], name: string): boolean =>
+  scenarios.some((scenario) => scenario.name === name);
 
 /** The scenarios of a file, or of the files of a folder. Undefined if the argument can only be a name. */
 export const scenariosAt = (name: string): readonly Scenario[] | undefined =>

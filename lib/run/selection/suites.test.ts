@@ -2,7 +2,7 @@ import { mkdtempSync, rmSync, writeFileSync } from 'node:fs';
 import { tmpdir } from 'node:os';
 import { join } from 'node:path';
 import { afterEach, beforeEach, expect, test } from 'vitest';
-import { chooseScenarios, loadScenarios, loadScenariosNamed } from './suites.ts';
+import { chooseScenarios, loadScenarios, loadScenariosNamed, mayBeBuiltIn } from './suites.ts';
 
 let folder: string;
 beforeEach(() => {
@@ -32,9 +32,9 @@ test('a folder without suites is a usage error', async () => {
   await expect(loadScenarios(folder)).rejects.toThrow('expected a folder with suites');
 });
 
-test('every built-in scenario is found by its name, and an unknown name gives all of them', async () => {
+test('every built-in scenario begins with its system, and is found by its name', async () => {
   const all = await loadScenarios();
+  expect(all.map(({ name }) => name).filter((name) => !mayBeBuiltIn(name))).toEqual([]);
   for (const scenario of all)
     expect(await loadScenariosNamed([scenario.name], undefined)).toContain(scenario);
-  expect(await loadScenariosNamed(['galera-kill', 'galera-kil'], undefined)).toEqual(all);
 });

@@ -18,23 +18,31 @@ export async function loadScenarios(folder: string = ownSuites): Promise<readonl
 }
 
 /**
- * Scenarios among which are these names, or all scenarios if a name is unknown. Importing a suite builds all of its
- * scenarios, so the built-in suites are imported one by one, beginning with the system with which a name begins.
+ * Loads suites until each of these names is found. Importing a suite builds all of its scenarios, so the built-in suites
+ * are imported one by one. Those of the system with which a name begins come first.
  */
 export async function loadScenariosNamed(
   names: readonly string[],
   folder: string | undefined,
 ): Promise<readonly Scenario[]> {
+  if (names.length === 0) return [];
   if (folder !== undefined) return loadScenarios(folder);
   const isLikely = (file: string): boolean => names.some((name) => name.startsWith(dirname(file)));
   const files = suiteFiles(ownSuites);
   const found: Scenario[] = [];
   for (const file of new Set([...files.filter(isLikely), ...files])) {
     found.push(...Object.values(await importUserFile(join(ownSuites, file))).filter(isScenario));
-    if (names.every((name) => found.some((scenario) => scenario.name === name))) return found;
+    if (names.every((name) => found.some((scenario) => scenario.name === name))) break;
   }
-  return loadScenarios();
+  return found;
 }
+
+/** Whether a name begins with a system of the built-in suites, as that of each built-in scenario does. */
+export const mayBeBuiltIn = (name: string): boolean =>
+  [...filesIn(ownSuites), ...WITHOUT_FOLDER].some((system) => name.startsWith(`${system}-`));
+
+/** The systems whose scenarios are in the folder of another. */
+const WITHOUT_FOLDER: readonly string[] = ['haproxy', 'lvs', 'valkey'];
 
 /** The scenarios of one folder of the built-in suites. */
 export const scenariosOfSuite = (name: string): Promise<readonly Scenario[]> =>
