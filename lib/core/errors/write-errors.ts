@@ -24,7 +24,7 @@ export function writing<T>(path: string, write: () => T, remedy?: string): T {
 export function writeError(
   path: string,
   cause: unknown,
-  remedy = 'choose another folder with --reports',
+  remedy = 'use another folder for the reports',
 ): HarnessError {
   const folder = dirname(resolve(path));
   const code = codeOf(cause);
@@ -74,7 +74,7 @@ export function writingChosen<T>(path: string, write: () => T, remedy?: string):
 const WRONG_PATH = ['ENOENT', 'ENOTDIR', 'EISDIR', 'EEXIST', 'ELOOP', 'ENAMETOOLONG'];
 
 /** Creates a folder that the user has chosen, or one below it. */
-export function makeFolder(folder: string, remedy?: string): void {
+export function makeFolder(folder: string, remedy = 'choose another folder with --reports'): void {
   writingChosen(folder, () => mkdirSync(folder, { recursive: true }), remedy);
 }
 
