@@ -35,8 +35,18 @@ export async function startCluster(
     throw error;
   }
   const cluster = { place, name: asked.name };
-  const cancel = () =>
-    void sendRequest(cluster, { order: 'down' }).catch(() => 'it has already ended');
-  signal.addEventListener('abort', cancel, { once: true });
-  return await sendRequest(cluster, { order: 'stand' }, progress);
+  let cancelled: Promise<unknown> | undefined;
+  const cancel = (): void => {
+    cancelled = sendRequest(cluster, { order: 'down' }).catch(() => 'it has already ended');
+  };
+  // The signal may have come while the daemon was loading.
+  if (signal.aborted) cancel();
+  else signal.addEventListener('abort', cancel, { once: true });
+  try {
+    const running = await sendRequest(cluster, { order: 'stand' }, progress);
+    signal.throwIfAborted();
+    return running;
+  } finally {
+    await cancelled;
+  }
 }
