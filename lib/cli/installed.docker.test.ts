@@ -210,8 +210,9 @@ test('it has no tests and no test helpers', () => {
 });
 
 // Add a new fixture either here, or to the test data in bin/build.js.
-const FIXTURES = `ceph comparisons control-plane control-plane-masakari control-plane-services edge
-  expected-failures.json galera keystone lvs mariadb mariadb-failover memcached messaging mongodb
+const FIXTURES =
+  `catalogue.jsonl ceph comparisons control-plane control-plane-masakari control-plane-services edge
+  galera keystone lvs mariadb mariadb-failover memcached messaging mongodb
   mutations mysql mysql-proxy neutron openstack pacemaker profiles prometheus rabbitmq rabbitmq-4
   redis site swift twemproxy variants warren`.split(/\s+/);
 

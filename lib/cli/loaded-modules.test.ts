@@ -46,12 +46,16 @@ const FOR_RUNS = [
 
 test.for([
   ['--help', 'commander'],
-  ['list', 'suites/redis/basic.ts'],
+  ['list --json', 'suites/redis/basic.ts'],
   ['run galera-kill --dry-run', 'lib/run/plan-run.ts'],
 ] as const)('%s loads nothing that only a run needs', ([command, needed]) => {
   const loaded = loadedBy(command);
   expect(loaded).toContain(needed);
   expect(loaded.filter((name) => FOR_RUNS.includes(name))).toEqual([]);
+});
+
+test('the built-in scenarios are listed without their suites', () => {
+  expect(loadedBy('list').filter((name) => name.startsWith('suites/'))).toEqual([]);
 });
 
 test('a built-in scenario is found without the suites of other systems', () => {

@@ -40,10 +40,6 @@ const isAmong = (scenarios: readonly Scenario[], name: string): boolean =>
 export const scenariosAt = (name: string): readonly Scenario[] | undefined =>
   isPath(name) || isFolder(name) ? eachOf(filesAt(name), readScenarios) : undefined;
 
-/** Whether a command line without a scenario means every built-in one. */
-export const meansAllBuiltIn = (names: readonly string[], suites: string | undefined): boolean =>
-  names.length === 0 && suites === undefined && !existsSync(PROJECT_FILE);
-
 /** Reads each argument, and reports the problems of all of them in one error. */
 function eachOf(
   names: readonly string[],

@@ -1,8 +1,14 @@
 import { Command } from 'commander';
 import { shortLine } from '../../../core/text/short-line.ts';
 import type { Scenario } from '../../../model/scenario/scenario.ts';
-import { meansAllBuiltIn, namedScenarios } from '../../../run/selection/from-arguments.ts';
-import { builtInPurposes, type Purpose } from '../../../run/selection/purposes.ts';
+import {
+  builtInPurposes,
+  type Entry,
+  entryOf,
+  meansAllBuiltIn,
+  type Purpose,
+  readCatalogue,
+} from '../../../run/selection/catalogue.ts';
 
 interface ListFlags {
   readonly suites?: string;
@@ -22,56 +28,60 @@ export function listCommand(): Command {
     .option('--json', 'print the scenarios as JSON, including those of --all')
     .addHelpText('after', EXAMPLES)
     .action(async (names: readonly string[], { suites, all, json }: ListFlags) => {
+      if (json !== true && meansAllBuiltIn(names, suites)) return printBuiltIn({ all });
+      const { namedScenarios } = await import('../../../run/selection/from-arguments.ts');
       const scenarios = await namedScenarios(names, suites);
-      const purposes = scenarios.every(({ file }) => file !== undefined)
-        ? new Map<Scenario, Purpose>()
-        : await builtInPurposes();
-      const entries = scenarios.map((scenario): Entry => ({ scenario, ...purposes.get(scenario) }));
-      if (json === true) return console.log(JSON.stringify(entries.map(asJson), null, 2));
-      const hidesFixtures = all !== true && meansAllBuiltIn(names, suites);
-      const shown = entries.filter(({ purpose }) => !hidesFixtures || purpose === 'product');
-      for (const line of [...groupedLines(shown), ...legend(shown)]) console.log(line);
-      const hidden = entries.length - shown.length;
-      if (hidden > 0)
-        console.log(
-          `${hidden} fixtures of the gate and of Blackstart itself are not shown: blackstart list --all`,
+      const purposes = builtInPurposes();
+      // A user's scenario has no purpose, even if it has the name of a built-in one.
+      const purposeOf = ({ name, file }: Scenario): Purpose | undefined =>
+        (file ?? suites) === undefined ? purposes.get(name) : undefined;
+      if (json === true)
+        return console.log(
+          JSON.stringify(
+            scenarios.map((one) => asJson(one, purposeOf(one))),
+            null,
+            2,
+          ),
         );
+      print(scenarios.map((one) => entryOf(one, purposeOf(one))));
       // The scenarios of blackstart.yaml are run by their names.
       const isOfFiles = names.length > 0 && scenarios.some(({ file }) => file !== undefined);
       console.log(`Run one with: blackstart run ${isOfFiles ? '<file>' : '<name>'}`);
     });
 }
 
-/** Only a built-in scenario has a purpose. */
-interface Entry extends Partial<Purpose> {
-  readonly scenario: Scenario;
+function printBuiltIn({ all }: { readonly all: true | undefined }): void {
+  const entries = readCatalogue();
+  const shown = entries.filter(({ purpose }) => all === true || purpose === 'product');
+  print(shown);
+  const hidden = entries.length - shown.length;
+  if (hidden > 0)
+    console.log(
+      `${hidden} fixtures of the gate and of Blackstart itself are not shown: blackstart list --all`,
+    );
+  console.log('Run one with: blackstart run <name>');
 }
 
-const asJson = ({
-  scenario: { name, title, topology, expect, file },
-  ...purpose
-}: Entry): object => ({
-  name,
-  title,
-  topology: topology.name,
-  expect,
-  file,
-  ...purpose,
-});
+function print(entries: readonly Entry[]): void {
+  for (const line of [...groupedLines(entries), ...legend(entries)]) console.log(line);
+}
+
+const asJson = (
+  { name, title, topology, expect, file }: Scenario,
+  purpose: Purpose | undefined,
+): object => ({ name, title, topology: topology.name, expect, file, ...purpose });
 
 /** The scenarios under one heading for each system, in alphabetical order of the headings. */
 function groupedLines(entries: readonly Entry[]): readonly string[] {
   const label = (entry: Entry): string =>
-    [entry.scenario.name, ...marksOf(entry).map((mark) => `[${mark}]`)].join(' ');
-  return [...Map.groupBy(entries, ({ scenario }) => systemOf(scenario))]
+    [entry.name, ...marksOf(entry).map((mark) => `[${mark}]`)].join(' ');
+  return [...Map.groupBy(entries, ({ system }) => system)]
     .toSorted(([one], [other]) => one.localeCompare(other, 'en'))
     .flatMap(([system, own]) => {
       const width = Math.max(...own.map((entry) => label(entry).length));
       return [
         `${shortLine(system)}:`,
-        ...own.map(
-          (entry) => `  ${label(entry).padEnd(width)}  ${shortLine(entry.scenario.title)}`,
-        ),
+        ...own.map((entry) => `  ${label(entry).padEnd(width)}  ${shortLine(entry.title)}`),
         '',
       ];
     });
@@ -92,12 +102,6 @@ const legend = (entries: readonly Entry[]): readonly string[] =>
   Object.entries(MARKS)
     .filter(([mark]) => entries.some((entry) => marksOf(entry).includes(mark)))
     .map(([mark, meaning]) => `[${mark}] ${meaning}.`);
-
-/** The system that a scenario tests. A topology of several systems is listed under its own name. */
-function systemOf({ topology }: Scenario): string {
-  const [only, ...others] = topology.systems;
-  return only !== undefined && others.length === 0 ? only.name : topology.name;
-}
 
 const EXAMPLES = `
 Examples:

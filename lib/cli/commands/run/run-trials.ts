@@ -14,7 +14,7 @@ import { configured } from '../../../run/prepare-run.ts';
 import type { RunResult } from '../../../run/report-run.ts';
 import type { GroupDisplay } from '../../../run/run-group.ts';
 import { type Job, runMany } from '../../../run/run-many.ts';
-import { expectedFailures } from '../../../run/selection/purposes.ts';
+import { builtInPurposes } from '../../../run/selection/catalogue.ts';
 import { runShardTrials, type ShardTrial } from '../../../tools/shards/commands/run.ts';
 import { jobOf, scenarioParts } from '../../../tools/shards/job.ts';
 import { openShard } from '../../../tools/shards/open-shard.ts';
@@ -82,13 +82,14 @@ function trialsOf(scenarios: readonly Scenario[], flags: RunFlags): readonly Tri
   const isAsShipped =
     (profile ?? suites) === undefined &&
     Object.keys({ ...config, ...choicesOf(flags) }).length === 0;
-  const failures = isAsShipped ? expectedFailures() : undefined;
+  const purposes = isAsShipped ? builtInPurposes() : undefined;
   return scenarios.flatMap((scenario, index) =>
     Array.from({ length: trials }, (_, trial) => ({
       scenario,
       seed: seed === undefined ? undefined : seed + trial,
       place: { scenario: index + 1, scenarios: scenarios.length, trial: trial + 1, trials },
-      expectedToFail: scenario.file === undefined ? failures?.(scenario.name) : undefined,
+      expectedToFail:
+        scenario.file === undefined ? purposes?.get(scenario.name)?.expectedToFail : undefined,
     })),
   );
 }

@@ -4,7 +4,8 @@ import { UsageError } from '../../../core/errors/errors.ts';
 import type { Scenario } from '../../../model/scenario/scenario.ts';
 import { refusalOf } from '../../../run/preflight/check-scenario.ts';
 import { configured } from '../../../run/prepare-run.ts';
-import { meansAllBuiltIn, namedScenarios } from '../../../run/selection/from-arguments.ts';
+import { meansAllBuiltIn } from '../../../run/selection/catalogue.ts';
+import { namedScenarios } from '../../../run/selection/from-arguments.ts';
 import {
   assertVersioned,
   withUpgrades,
