@@ -1,17 +1,30 @@
-import type { Events, History, NonOperationType, OperationRecord, Recorded } from './events.ts';
+import { isDeepStrictEqual } from 'node:util';
+import { countBefore, type Sequence } from '../core/sequence.ts';
+import { SharedParts } from './columns.ts';
+import type {
+  Events,
+  History,
+  ListOf,
+  NonOperationType,
+  OperationRecord,
+  Recorded,
+} from './events.ts';
 import type { Header } from './format/header.ts';
 import type { Completion } from './format/load-events.ts';
 import type { EventOf, HistoryEvent } from './history.ts';
 import { OperationColumns } from './operation-columns.ts';
+import { PollColumns } from './poll-columns.ts';
 
 /**
  * The recorded events of a run, stored compactly so that a history of gigabytes fits in memory.
- * Operations, which are nearly all events, are stored in columns. Other events are stored as
- * objects.
+ * Operations and polls, which are nearly all events, are stored in columns. Other events are stored
+ * as objects.
  */
 export class EventLog implements Events {
   readonly #operations = new Map<string, OperationColumns>();
-  readonly #others = new Map<NonOperationType, Recorded<EventOf<NonOperationType>>[]>();
+  readonly #polls = new PollColumns();
+  readonly #others = new Map<NonOperationType, { events: HistoryEvent[]; positions: number[] }>();
+  readonly #parts = new SharedParts();
   #length = 0;
   #endMs = 0;
 
@@ -48,39 +61,58 @@ export class EventLog implements Events {
         ? undefined
         : `${event.workload} #${event.id} completes, but is not in flight`;
     }
-    const sameType = this.#others.get(event.type);
-    const recorded = { event, position };
-    if (sameType === undefined) this.#others.set(event.type, [recorded]);
-    else sameType.push(recorded);
+    if (event.type === 'observation') {
+      this.#polls.push(event, position);
+      return undefined;
+    }
+    const same = this.#others.getOrInsertComputed(event.type, () => ({
+      events: [],
+      positions: [],
+    }));
+    same.events.push(this.#shared(event));
+    same.positions.push(position);
     return undefined;
   }
 
+  /** An equal event that shares what it can with earlier ones. Healthy nodes return equal final reads. */
+  #shared(event: HistoryEvent): HistoryEvent {
+    if (event.type === 'redundancy' || event.type === 'virtual-ips')
+      return this.#parts.within(event);
+    if (event.type !== 'final-read' || event.elements === undefined) return event;
+    const same = this.of('final-read').find(({ elements }) =>
+      isDeepStrictEqual(elements, event.elements),
+    );
+    return { ...event, elements: same?.elements ?? event.elements };
+  }
+
   #columnsOf(workload: string): OperationColumns {
-    const known = this.#operations.get(workload);
-    if (known !== undefined) return known;
-    const columns = new OperationColumns();
-    this.#operations.set(workload, columns);
-    return columns;
+    return this.#operations.getOrInsertComputed(workload, () => new OperationColumns());
   }
 
-  operations(workload: string): Iterable<OperationRecord> {
-    return this.#operations.get(workload) ?? [];
+  operations(workload: string): Sequence<OperationRecord> {
+    return this.#operations.get(workload)?.all() ?? [];
   }
 
-  recorded<Type extends NonOperationType>(type: Type): readonly Recorded<EventOf<Type>>[] {
-    return (this.#others.get(type) ?? []) as readonly Recorded<
-      EventOf<NonOperationType>
-    >[] as readonly Recorded<EventOf<Type>>[];
+  recorded<Type extends NonOperationType>(type: Type): ListOf<Type, Recorded<EventOf<Type>>>;
+  recorded(type: NonOperationType): Sequence<Recorded<HistoryEvent>> {
+    const { events, positions } = this.#ofType(type);
+    return events.map((event, row) => ({ event, position: positions.at(row) ?? 0 }));
   }
 
-  of<Type extends NonOperationType>(type: Type): readonly EventOf<Type>[] {
-    return this.recorded(type).map(({ event }) => event);
+  of<Type extends NonOperationType>(type: Type): ListOf<Type, EventOf<Type>>;
+  of(type: NonOperationType): Sequence<HistoryEvent> {
+    return this.#ofType(type).events;
+  }
+
+  #ofType(type: NonOperationType): Listed {
+    if (type === 'observation') return this.#polls.all();
+    return this.#others.get(type) ?? { events: [], positions: [] };
   }
 
   at(position: number): HistoryEvent | undefined {
-    for (const sameType of this.#others.values()) {
-      const found = sameType.find((one) => one.position === position);
-      if (found !== undefined) return found.event;
+    for (const { events, positions } of [this.#polls.all(), ...this.#others.values()]) {
+      const row = countBefore(positions, (one) => one < position);
+      if (positions.at(row) === position) return events.at(row);
     }
     for (const [workload, columns] of this.#operations) {
       const operation = columns.withEventAt(position);
@@ -95,17 +127,40 @@ export class EventLog implements Events {
   }
 
   *[Symbol.iterator](): Generator<HistoryEvent> {
-    const all = new Array<HistoryEvent>(this.#length);
-    for (const { event, position } of [...this.#others.values()].flat()) all[position] = event;
-    for (const [workload, columns] of this.#operations) {
-      for (const operation of columns) {
-        for (const position of [operation.invoked, operation.settled]) {
-          all[position] = eventAt(position, workload, operation);
-        }
+    const sources: ((row: number, position: number) => HistoryEvent | undefined)[] = [];
+    const [sourceAt, rowAt] = [new Uint16Array(this.#length), new Uint32Array(this.#length)];
+    const enter = (positions: Sequence<number>, source: (typeof sources)[number]): void => {
+      let row = 0;
+      for (const position of positions) {
+        sourceAt[position] = sources.length;
+        rowAt[position] = row++;
       }
+      sources.push(source);
+    };
+    for (const { events, positions } of [this.#polls.all(), ...this.#others.values()])
+      enter(positions, (row) => events.at(row));
+    for (const [workload, columns] of this.#operations) {
+      const all = columns.all();
+      for (const end of ['invoked', 'settled'] as const)
+        enter(
+          all.map((operation) => operation[end]),
+          (row, position) => {
+            const operation = all.at(row);
+            return operation && eventAt(position, workload, operation);
+          },
+        );
     }
-    yield* all;
+    for (const [position, source] of sourceAt.entries()) {
+      const event = sources[source]?.(rowAt[position] ?? 0, position);
+      if (event !== undefined) yield event;
+    }
   }
+}
+
+/** The events of one type, and the position of each. */
+interface Listed {
+  readonly events: Sequence<HistoryEvent>;
+  readonly positions: Sequence<number>;
 }
 
 /**

@@ -1,10 +1,14 @@
+import type { Sequence } from '../core/sequence.ts';
 import type { Header } from './format/header.ts';
 import type { Completion } from './format/load-events.ts';
 import type { Json, OperationError } from './format/values.ts';
 import type { EventOf, HistoryEvent } from './history.ts';
 
-/** The types of events that are not operations. Such events are comparatively rare. */
+/** The types of events that are not operations. */
 export type NonOperationType = Exclude<HistoryEvent['type'], 'invoke' | Completion['type']>;
+
+/** A list of the events of one type. Polls are too many for an array. */
+export type ListOf<Type, Item> = 'observation' extends Type ? Sequence<Item> : readonly Item[];
 
 /** An event and its position in the history. */
 export interface Recorded<Event extends HistoryEvent> {
@@ -19,11 +23,11 @@ export interface Events extends Iterable<HistoryEvent> {
   readonly endMs: number;
   at(position: number): HistoryEvent | undefined;
   /** The events of one type. */
-  of<Type extends NonOperationType>(type: Type): readonly EventOf<Type>[];
+  of<Type extends NonOperationType>(type: Type): ListOf<Type, EventOf<Type>>;
   /** The events of one type, with their positions. */
-  recorded<Type extends NonOperationType>(type: Type): readonly Recorded<EventOf<Type>>[];
+  recorded<Type extends NonOperationType>(type: Type): ListOf<Type, Recorded<EventOf<Type>>>;
   /** The operations of a workload in the order in which they began. */
-  operations(workload: string): Iterable<OperationRecord>;
+  operations(workload: string): Sequence<OperationRecord>;
   /** The invocation event of an operation. */
   invocation(workload: string, id: number): EventOf<'invoke'> | undefined;
 }
@@ -68,3 +72,11 @@ export const finalPhaseIn = (events: Events): EventOf<'phase'> | undefined =>
 /** When the load stopped: at the phase `final`, or else at the end of the history. */
 export const loadEndOf = ({ events }: Pick<History, 'events'>): number =>
   finalPhaseIn(events)?.t ?? events.endMs;
+
+/** Memoizes a function of a history. Each finding may ask, and a long run has thousands of them. */
+export function memoizePerHistory<Made>(
+  make: (history: History) => Made,
+): (history: History) => Made {
+  const known = new WeakMap<History, Made>();
+  return (history) => known.getOrInsertComputed(history, make);
+}

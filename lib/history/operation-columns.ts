@@ -1,107 +1,62 @@
+import { countBefore, indexedBy, type Sequence, viewOf } from '../core/sequence.ts';
+import { CHUNK_ROWS, Chunks, ValueTable } from './columns.ts';
 import type { OperationRecord } from './events.ts';
 import type { Completion } from './format/load-events.ts';
 import type { Json, OperationError } from './format/values.ts';
 import type { EventOf } from './history.ts';
 
 const outcomes = ['open', 'ok', 'fail', 'info'] as const;
-const OPEN = outcomes.indexOf('open');
 
-const FIRST_CAPACITY = 1_024;
+const newChunk = () => ({
+  ids: new Float64Array(CHUNK_ROWS),
+  clientIndexes: new Uint32Array(CHUNK_ROWS),
+  due: new Float64Array(CHUNK_ROWS),
+  invokedAt: new Float64Array(CHUNK_ROWS),
+  settledAt: new Float64Array(CHUNK_ROWS),
+  invoked: new Uint32Array(CHUNK_ROWS),
+  settled: new Uint32Array(CHUNK_ROWS),
+  outcomes: new Uint8Array(CHUNK_ROWS),
+  verbs: new Uint32Array(CHUNK_ROWS),
+  machines: new Uint32Array(CHUNK_ROWS),
+  /** An argument is in one of these two. */
+  numbers: new Float64Array(CHUNK_ROWS),
+  values: new Uint32Array(CHUNK_ROWS),
+  answers: new Uint32Array(CHUNK_ROWS),
+  errors: new Uint32Array(CHUNK_ROWS),
+});
 
-/** A growable typed array with one number per row. */
-class Column<Numbers extends Float64Array | Uint16Array | Uint8Array> {
-  readonly #make: (length: number) => Numbers;
-  #numbers: Numbers;
-
-  constructor(make: (length: number) => Numbers) {
-    this.#make = make;
-    this.#numbers = make(FIRST_CAPACITY);
-  }
-
-  get(row: number): number {
-    return this.#numbers[row] ?? Number.NaN;
-  }
-
-  set(row: number, value: number): void {
-    if (row >= this.#numbers.length) {
-      const longer = this.#make(this.#numbers.length * 2);
-      longer.set(this.#numbers);
-      this.#numbers = longer;
-    }
-    this.#numbers[row] = value;
-  }
-
-  /** The first row with this value, which may be an unused row. -1 if there is none. */
-  find(value: number): number {
-    return this.#numbers.indexOf(value);
-  }
-}
-
-const wide = () => new Column((length) => new Float64Array(length));
-const narrow = () => new Column((length) => new Uint16Array(length));
-
-/** Interns repeated strings as numbers. */
-class StringTable {
-  readonly #words: string[] = [];
-  readonly #numbers = new Map<string, number>();
-
-  numberOf(word: string): number {
-    const known = this.#numbers.get(word);
-    if (known !== undefined) return known;
-    const number = this.#words.push(word) - 1;
-    this.#numbers.set(word, number);
-    return number;
-  }
-
-  at(number: number): string {
-    return this.#words[number] ?? '';
-  }
-}
-
-/**
- * The operations of one workload, in invocation order. They are stored in numeric columns, so that
- * each of millions takes 60 bytes and causes no garbage collection. Rare fields (errors, results,
- * non-numeric arguments) are stored in maps.
- */
+/** The operations of one workload, in invocation order. Each takes about 75 bytes. */
 export class OperationColumns {
-  readonly #ids = wide();
-  readonly #clientIndexes = narrow();
-  readonly #due = wide();
-  readonly #invokedAt = wide();
-  readonly #settledAt = wide();
-  readonly #invoked = wide();
-  readonly #settled = wide();
-  readonly #outcomes = new Column((length) => new Uint8Array(length));
-  readonly #verbs = narrow();
-  readonly #numbers = wide();
-  readonly #machines = narrow();
-  /** Non-numeric arguments, by row. */
-  readonly #values = new Map<number, Json>();
-  readonly #answers = new Map<number, Json>();
-  readonly #errors = new Map<number, OperationError>();
+  readonly #chunks = new Chunks(newChunk);
+  readonly #words = new ValueTable<string>();
+  readonly #values = new ValueTable<Json>();
+  readonly #answers = new ValueTable<Json>();
+  readonly #errors = new ValueTable<OperationError>();
   /** The rows of the operations in flight, by operation id. */
   readonly #open = new Map<number, number>();
-  readonly #words = new StringTable();
-  readonly #noMachine = this.#words.numberOf('');
+  /** The most positions between an invocation and its completion. */
+  #longest = 0;
+  /** Built at the first look-up. */
+  #withId: ((id: number) => Sequence<OperationRecord>) | undefined;
   #length = 0;
 
   /** Returns false if an operation with this id is still in flight. */
   begin({ id, clientIndex, due, t, f, value }: EventOf<'invoke'>, position: number): boolean {
     if (this.#open.has(id)) return false;
     const row = this.#length++;
-    this.#ids.set(row, id);
-    this.#clientIndexes.set(row, clientIndex);
-    this.#due.set(row, due);
-    this.#invokedAt.set(row, t);
-    this.#settledAt.set(row, Number.POSITIVE_INFINITY);
-    this.#invoked.set(row, position);
-    this.#settled.set(row, position);
-    this.#outcomes.set(row, OPEN);
-    this.#verbs.set(row, this.#words.numberOf(f));
-    this.#machines.set(row, this.#noMachine);
-    if (typeof value === 'number') this.#numbers.set(row, value);
-    else this.#values.set(row, value);
+    const [chunk, at] = [this.#chunks.of(row), row % CHUNK_ROWS];
+    chunk.ids[at] = id;
+    chunk.clientIndexes[at] = clientIndex;
+    chunk.due[at] = due;
+    chunk.invokedAt[at] = t;
+    chunk.settledAt[at] = Number.POSITIVE_INFINITY;
+    chunk.invoked[at] = position;
+    chunk.settled[at] = position;
+    chunk.verbs[at] = this.#words.numberOf(f);
+    if (typeof value === 'number') chunk.numbers[at] = value;
+    else chunk.values[at] = this.#values.numberOf(value);
     this.#open.set(id, row);
+    this.#withId = undefined;
     return true;
   }
 
@@ -110,50 +65,59 @@ export class OperationColumns {
     const row = this.#open.get(id);
     if (row === undefined) return false;
     this.#open.delete(id);
-    this.#settledAt.set(row, t);
-    this.#settled.set(row, position);
-    this.#outcomes.set(row, outcomes.indexOf(type));
-    if (machine !== undefined) this.#machines.set(row, this.#words.numberOf(machine));
-    if (value !== undefined) this.#answers.set(row, value);
-    if (error !== undefined) this.#errors.set(row, error);
+    const [chunk, at] = [this.#chunks.of(row), row % CHUNK_ROWS];
+    chunk.settledAt[at] = t;
+    chunk.settled[at] = position;
+    chunk.outcomes[at] = outcomes.indexOf(type);
+    chunk.machines[at] = this.#words.numberOf(machine || undefined);
+    chunk.answers[at] = this.#answers.numberOf(value);
+    chunk.errors[at] = this.#errors.numberOf(error);
+    this.#longest = Math.max(this.#longest, position - (chunk.invoked[at] ?? 0));
     return true;
   }
 
+  all(): Sequence<OperationRecord> {
+    return viewOf(this.#length, (row) => this.#at(row));
+  }
+
   #at(row: number): OperationRecord {
-    const value = this.#values.get(row);
-    const machine = this.#machines.get(row);
+    const chunk = this.#chunks.of(row);
+    const at = row % CHUNK_ROWS;
+    const value = this.#values.at(chunk.values[at]);
     return {
-      id: this.#ids.get(row),
-      clientIndex: this.#clientIndexes.get(row),
-      due: this.#due.get(row),
-      invokedAt: this.#invokedAt.get(row),
-      f: this.#words.at(this.#verbs.get(row)),
-      value: value === undefined ? this.#numbers.get(row) : value,
-      answer: this.#answers.get(row),
-      machine: machine === this.#noMachine ? undefined : this.#words.at(machine),
-      outcome: outcomes[this.#outcomes.get(row)] ?? 'open',
-      settledAt: this.#settledAt.get(row),
-      invoked: this.#invoked.get(row),
-      settled: this.#settled.get(row),
-      error: this.#errors.get(row),
+      id: chunk.ids[at] ?? 0,
+      clientIndex: chunk.clientIndexes[at] ?? 0,
+      due: chunk.due[at] ?? 0,
+      invokedAt: chunk.invokedAt[at] ?? 0,
+      f: this.#words.at(chunk.verbs[at]) ?? '',
+      value: value === undefined ? (chunk.numbers[at] ?? 0) : value,
+      answer: this.#answers.at(chunk.answers[at]),
+      machine: this.#words.at(chunk.machines[at]),
+      outcome: outcomes[chunk.outcomes[at] ?? 0] ?? 'open',
+      settledAt: chunk.settledAt[at] ?? 0,
+      invoked: chunk.invoked[at] ?? 0,
+      settled: chunk.settled[at] ?? 0,
+      error: this.#errors.at(chunk.errors[at]),
     };
   }
 
-  *[Symbol.iterator](): Generator<OperationRecord> {
-    for (let row = 0; row < this.#length; row += 1) yield this.#at(row);
-  }
-
   withId(id: number): OperationRecord | undefined {
-    return this.#find(this.#ids, id);
+    this.#withId ??= indexedBy(this.all(), (operation) => operation.id);
+    return this.#withId(id).at(0);
   }
 
   /** The operation whose invocation or completion is at a position of the history. */
   withEventAt(position: number): OperationRecord | undefined {
-    return this.#find(this.#invoked, position) ?? this.#find(this.#settled, position);
-  }
-
-  #find(column: Column<Float64Array>, value: number): OperationRecord | undefined {
-    const row = column.find(value);
-    return row === -1 || row >= this.#length ? undefined : this.#at(row);
+    const invoked = viewOf(
+      this.#length,
+      (row) => this.#chunks.of(row).invoked[row % CHUNK_ROWS] ?? 0,
+    );
+    for (let row = countBefore(invoked, (one) => one <= position) - 1; row >= 0; row -= 1) {
+      const [chunk, at] = [this.#chunks.of(row), row % CHUNK_ROWS];
+      const from = chunk.invoked[at] ?? 0;
+      if (from === position || chunk.settled[at] === position) return this.#at(row);
+      if (from + this.#longest < position) break;
+    }
+    return undefined;
   }
 }

@@ -1,9 +1,11 @@
+import { z } from 'zod';
 import { UsageError } from '../core/errors/errors.ts';
 import { isRecord, tryParseJson } from '../core/text/json.ts';
 import { EventLog, withLiveChanges } from './event-log.ts';
 import type { History } from './events.ts';
+import { observation } from './format/cluster-events.ts';
 import { HISTORY_VERSION, headerSchema } from './format/header.ts';
-import { eventSchema, fromStoredEvent, type StoredEventOf } from './history.ts';
+import { eventSchema, fromStoredEvent, type StoredEvent, type StoredEventOf } from './history.ts';
 import { runNames } from './stored-names.ts';
 import { upgradeEvent } from './upgrade.ts';
 
@@ -18,6 +20,8 @@ const hint = 'Use the history.jsonl that `blackstart run` writes to the report f
 export class HistoryParser {
   readonly #source: string;
   readonly #events = new EventLog();
+  /** Polls are the most frequent events after operations, whose schema zod cannot compile. */
+  readonly #pollSchema = z.compile(observation);
   #header: History['header'] | undefined;
   #damage: string | undefined;
   #lines = 0;
@@ -34,7 +38,7 @@ export class HistoryParser {
     for (const [index, value] of values.entries()) {
       this.#lines += 1;
       if (value === EMPTY) continue;
-      const event = isPlainOperation(value) ? value : eventSchema.safeParse(value).data;
+      const event = isPlainOperation(value) ? value : this.#schemaOf(value).safeParse(value).data;
       const complaint =
         event === undefined
           ? 'is not a whole event'
@@ -44,6 +48,10 @@ export class HistoryParser {
       this.#damage = `line ${this.#lines} ${event === undefined ? complaint : `does not fit, ${complaint}`}: ${excerpt(line)}`;
       return;
     }
+  }
+
+  #schemaOf(value: unknown): z.ZodType<StoredEvent> {
+    return isRecord(value) && value['type'] === 'observation' ? this.#pollSchema : eventSchema;
   }
 
   finish(): History {
@@ -68,24 +76,24 @@ export class HistoryParser {
 }
 
 /**
- * A fast check for an invocation with a numeric argument, or a success without a result. Nearly all
- * lines are one of these, and validating them with the schema would double the parse time.
+ * A fast check for an invocation, or a success. Nearly all lines are one of these, and validating
+ * them with the schema would double the parse time. Their `value` came from JSON, so it is valid.
  */
 export function isPlainOperation(value: unknown): value is StoredEventOf<'invoke' | 'ok'> {
   if (!isRecord(value)) return false;
   const { type, t, workload, id } = value;
-  if (typeof t !== 'number' || typeof workload !== 'string' || !Number.isSafeInteger(id)) {
+  if (!Number.isFinite(t) || typeof workload !== 'string' || !Number.isSafeInteger(id))
     return false;
-  }
   const fields = Object.keys(value).length;
-  if (type === 'ok') return fields === 5 && typeof value['machine'] === 'string';
+  if (type === 'ok')
+    return fields === ('value' in value ? 6 : 5) && typeof value['machine'] === 'string';
   return (
     type === 'invoke' &&
     fields === 8 &&
     Number.isSafeInteger(value['lane']) &&
-    typeof value['due'] === 'number' &&
+    Number.isFinite(value['due']) &&
     typeof value['f'] === 'string' &&
-    typeof value['value'] === 'number'
+    'value' in value
   );
 }
 

@@ -1,4 +1,4 @@
-import type { History } from './events.ts';
+import { type History, memoizePerHistory } from './events.ts';
 
 /**
  * The error code of an operation that failed only because of the test environment: the load has
@@ -7,17 +7,11 @@ import type { History } from './events.ts';
  */
 export const RUN_LIMIT = 'RUN_LIMIT';
 
-/** A cache, because each assertion asks, and a history may have millions of operations. */
-const known = new WeakMap<History, string | undefined>();
-
 /**
  * The message of the first such operation. A lack of space during the fault `disk-full` does not
  * count, because the fault caused it.
  */
-export function runLimitIn(history: History): string | undefined {
-  if (!known.has(history)) known.set(history, search(history));
-  return known.get(history);
-}
+export const runLimitIn = memoizePerHistory(search);
 
 function search({ header, events }: History): string | undefined {
   const fullDisks = events

@@ -17,6 +17,7 @@ import { flushTimes } from './flush-time.ts';
 import { gateTimes } from './gate/times.ts';
 import { logCauses } from './reports/log-causes.ts';
 import { logRanking } from './reports/log-ranking.ts';
+import { longRunReports } from './reports/long-runs.ts';
 import { trendOfYear } from './reports/trend-speed.ts';
 import { distributionTimes } from './shards/distribution.ts';
 import { mergeTime } from './shards/merge-time.ts';
@@ -36,6 +37,7 @@ npm run bench -- causes [reports]
                               how often that ranking finds the known cause of a stored run
 npm run bench -- shards       the speed-up on eight SSH hosts, and the merge of 1,000 trials
 npm run bench -- trend        the trend of a year with 1,000 runs each night (needs 5 GB)
+npm run bench -- long         a report on 1 and on 10 hours of the last npm start (needs 3 GB)
 npm run bench -- start        the CPU time of commands, beside one stored run and beside 10,000 (needs 1 GB)
 npm run bench -- gate [change or folder of a gate...]
                               the time that real gates need for a verdict, and what they spend it on
@@ -62,6 +64,7 @@ const benchmarks = new Map<string, () => Promise<string>>([
   ['causes', () => logCauses(chosen[0] ?? 'reports')],
   ['shards', async () => `${await mergeTime(note)}\n${await distributionTimes(note)}`],
   ['trend', trendOfYear],
+  ['long', () => longRunReports(note)],
   ['calibration', calibration],
   ['flush', async () => flushTimes(await dockerWith(['machine']))],
 ]);

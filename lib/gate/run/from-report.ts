@@ -215,9 +215,11 @@ function totalLossesIn(history: History): NonNullable<GateRun['totalLosses']> {
     if (gone.length === 0) return [];
     // The lost operations show which kinds are writes.
     const kinds = new Set(gone.map(({ f }) => f));
-    const written = Array.from(events.operations(name)).filter(
-      ({ f, outcome, settledAt }) => outcome === 'ok' && kinds.has(f) && settledAt < faultAt,
-    );
+    const written = events
+      .operations(name)
+      .filter(
+        ({ f, outcome, settledAt }) => outcome === 'ok' && kinds.has(f) && settledAt < faultAt,
+      );
     if (gone.length < written.length) return [];
     const isWaived = header.waivers?.some(
       (one) =>

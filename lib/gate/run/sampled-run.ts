@@ -9,6 +9,7 @@ import type { TrialFinding } from '../../judge/statistics/trial-findings.ts';
 import type { Gap } from '../../judge/verdict/gap.ts';
 import { gapsOf } from '../../judge/verdict/gaps/of-run.ts';
 import { judge } from '../../judge/verdict/judge.ts';
+import { measured } from '../../judge/verdict/measure.ts';
 import type { Report } from '../../judge/verdict/report.ts';
 import { recoveryMeasures } from '../plan/repetition.ts';
 import type { GateRun, RunKey } from '../verdict/gate-run.ts';
@@ -177,7 +178,7 @@ export function sampleReport(
   const live = measures.filter(({ name }) => LIVE_MEASURES.includes(name));
   return {
     history,
-    measurements: live.map((measure) => ({ measure, findings: measure.of(history) })),
+    measurements: live.map((measure) => ({ measure, findings: measured(measure, history) })),
     verdict: judge({ history, measures: live, gaps: [...causes, ...gapsOf(history)] }),
   };
 }

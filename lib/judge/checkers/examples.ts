@@ -1,3 +1,4 @@
+import type { Sequence } from '../../core/sequence.ts';
 /** The maximum number of examples that a finding keeps as evidence. Its count is always exact. */
 export const EXAMPLES = 10;
 
@@ -8,8 +9,8 @@ export interface Counted<T> {
 }
 
 /** Counts a list and keeps its first items as examples. */
-export function counted<T>(all: readonly T[]): Counted<T> {
-  return { count: all.length, examples: all.slice(0, EXAMPLES) };
+export function counted<T>(all: Sequence<T>): Counted<T> {
+  return { count: all.length, examples: [...all.slice(0, EXAMPLES)] };
 }
 
 /** Counts the offered items and keeps the worst ones, which `compare` sorts first. */

@@ -1,3 +1,4 @@
+import { countBefore } from '../../core/sequence.ts';
 import type { Completion } from '../../history/format/load-events.ts';
 
 /** A read of a named object, with its anomalies. */
@@ -102,16 +103,18 @@ function judgeReads(
   const failed = new Map(
     origins.filter(({ outcome }) => outcome === 'fail').map((one) => [one.checksum, one.write]),
   );
-  const candidatesOf = (read: AnyRead) =>
-    (byChecksum.get(read.checksum) ?? []).filter(({ invokedAt }) => invokedAt <= read.settledAt);
+  const candidates = new Map(
+    byChecksum.entries().map(([checksum, own]) => [checksum, candidatesAmong(own)]),
+  );
+  const candidatesOf = (read: AnyRead) => candidates.get(read.checksum)?.(read.settledAt);
   const seen = newestOf(
     reads.flatMap((read) => {
-      const [origin] = candidatesOf(read).sort((one, other) => one.invokedAt - other.invokedAt);
+      const origin = candidatesOf(read)?.first;
       return origin === undefined ? [] : [{ at: read.settledAt, origin }];
     }),
   );
   return reads.map((read) => {
-    const [held] = candidatesOf(read).sort(latestFirst);
+    const held = candidatesOf(read)?.latest;
     if (held !== undefined) return outdated(read, held, { content, deletion, seen });
     const early = byChecksum.get(read.checksum)?.[0]?.write;
     if (early !== undefined)
@@ -120,6 +123,25 @@ function judgeReads(
     if (write !== undefined) return { ...noAnomaly, read, phantom: { kind: 'failed', write } };
     return { ...noAnomaly, read, corrupt: true };
   });
+}
+
+/**
+ * Of the writes of one content that had begun by a time, the first, and the one that may have taken
+ * effect last. All deletions of an object have the same content, so there may be many.
+ */
+function candidatesAmong(
+  origins: readonly Origin[],
+): (time: number) => Record<'first' | 'latest', Origin | undefined> {
+  const sorted = origins.toSorted((one, other) => one.invokedAt - other.invokedAt || 0);
+  const latest: Origin[] = [];
+  for (const origin of sorted) {
+    const before = latest.at(-1);
+    latest.push(before === undefined || latestFirst(origin, before) < 0 ? origin : before);
+  }
+  return (time) => {
+    const count = countBefore(sorted, ({ invokedAt }) => invokedAt <= time);
+    return { first: count > 0 ? sorted[0] : undefined, latest: latest[count - 1] };
+  };
 }
 
 function latestFirst(one: Origin, other: Origin): number {
@@ -182,17 +204,7 @@ function newestOf(witnesses: readonly Witness[]): Newest {
     const before = newest.at(-1);
     newest.push(before === undefined || origin.invokedAt > before.invokedAt ? origin : before);
   }
-  return (time) => newest[countBefore(sorted, time) - 1];
-}
-
-function countBefore(sorted: readonly Witness[], time: number): number {
-  let [low, high] = [0, sorted.length];
-  while (low < high) {
-    const middle = (low + high) >>> 1;
-    if ((sorted[middle]?.at ?? Number.POSITIVE_INFINITY) < time) low = middle + 1;
-    else high = middle;
-  }
-  return low;
+  return (time) => newest[countBefore(sorted, ({ at }) => at < time) - 1];
 }
 
 /** One attempt to write a whole object, or to delete it. Times are ms on one monotonic clock. */

@@ -182,7 +182,7 @@ describe('a correct queue', () => {
     fc.assert(
       fc.property(correctHistory, fc.nat(), (history, nth) => {
         const confirmed = history.sends.filter(({ outcome }) => outcome === 'ok');
-        const value = confirmed[nth % confirmed.length]?.value;
+        const value = confirmed.at(nth % confirmed.length)?.value;
         fc.pre(value !== undefined);
         property(history, value);
       }),
@@ -240,9 +240,9 @@ describe('a correct queue', () => {
       fc.tuple(
         fc.constant(history),
         fc.record({
-          sends: shuffled(history.sends.slice(1)),
+          sends: shuffled([...history.sends.slice(1)]),
           deliveries: shuffled(history.deliveries),
-          drained: shuffled(history.drained),
+          drained: shuffled([...history.drained]),
         }),
       ),
     );

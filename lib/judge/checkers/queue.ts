@@ -1,3 +1,4 @@
+import { concatenated, indexedBy, type Sequence, sortedBy } from '../../core/sequence.ts';
 import type { Completion } from '../../history/format/load-events.ts';
 import { type Counted, counted } from './examples.ts';
 
@@ -11,7 +12,8 @@ import { type Counted, counted } from './examples.ts';
  * may or may not be delivered.
  */
 export function checkQueue(history: QueueHistory): QueueResult {
-  const messages = messagesOf(history);
+  const index = indexOf(history);
+  const messages = irregularMessages(history, index);
   const sent = messages.filter(({ send }) => send !== undefined);
   const acknowledged = sent.filter(({ send }) => send?.outcome === 'ok');
   const open = sent.filter(({ send }) => send?.outcome !== 'ok' && send?.outcome !== 'fail');
@@ -31,7 +33,7 @@ export function checkQueue(history: QueueHistory): QueueResult {
         .flatMap(({ send }) => (send === undefined ? [] : [reference(send)])),
     ),
     unexpected: counted(messages.flatMap(unexpected)),
-    orderViolations: counted(orderViolations(messages)),
+    orderViolations: counted(orderViolations(index)),
   };
 }
 
@@ -68,42 +70,30 @@ interface Arrival {
  * when they took effect. Sends at the same instant, and deliveries at the same instant and
  * position, have no order.
  */
-function orderViolations(messages: readonly Message[]): readonly OrderViolation[] {
-  const streams = Map.groupBy(
-    messages.flatMap(arrivalOf),
-    ({ send, delivery }) => `${send.producer} ${delivery.consumer}`,
-  );
-  return [...streams.values()]
-    .flatMap(overtakenIn)
-    .sort(
-      (one, other) =>
-        one.earlier.deliveredAt - other.earlier.deliveredAt || one.earlier.id - other.earlier.id,
-    );
-}
-
-function arrivalOf({ send, deliveries }: Message): readonly Arrival[] {
-  const [delivery] = deliveries;
-  if (send?.outcome !== 'ok' || delivery === undefined || delivery.redelivered) return [];
-  return [{ send, delivery }];
-}
-
-/** Finds the overtaken messages among those from one producer to one consumer. */
-function overtakenIn(arrivals: readonly Arrival[]): readonly OrderViolation[] {
-  const instants = Map.groupBy(
-    arrivals.toSorted((one, other) => byTime(one.delivery, other.delivery)),
-    ({ delivery }) => `${delivery.at} ${delivery.place}`,
-  );
-  let newest: Arrival | undefined;
+function orderViolations({ inOrder, sendsOf, deliveriesOf }: Index): readonly OrderViolation[] {
+  const streams = new Map<string, { newest: Arrival | undefined; instant: Arrival[] }>();
   const found: OrderViolation[] = [];
-  for (const group of instants.values()) {
-    for (const arrival of group) {
-      if (newest !== undefined && isLater(newest, arrival)) found.push(violation(arrival, newest));
-    }
-    for (const arrival of group) {
-      if (newest === undefined || isLater(arrival, newest)) newest = arrival;
-    }
+  for (const delivery of inOrder) {
+    const send = sendsOf(delivery.value).at(0);
+    if (send?.outcome !== 'ok' || delivery.redelivered) continue;
+    if (deliveriesOf(delivery.value).at(0) !== delivery) continue;
+    const stream = streams.getOrInsert(`${send.producer} ${delivery.consumer}`, {
+      newest: undefined,
+      instant: [],
+    });
+    const { at, place } = stream.instant[0]?.delivery ?? delivery;
+    if (at !== delivery.at || place !== delivery.place)
+      for (const one of stream.instant.splice(0))
+        if (stream.newest === undefined || isLater(one, stream.newest)) stream.newest = one;
+    const arrival = { send, delivery };
+    if (stream.newest && isLater(stream.newest, arrival))
+      found.push(violation(arrival, stream.newest));
+    stream.instant.push(arrival);
   }
-  return found;
+  return found.sort(
+    (one, other) =>
+      one.earlier.deliveredAt - other.earlier.deliveredAt || one.earlier.id - other.earlier.id,
+  );
 }
 
 function isLater(one: Arrival, other: Arrival): boolean {
@@ -132,23 +122,64 @@ interface Message extends Appearances {
 
 const ranks = { ok: 0, info: 1, open: 1, fail: 2 } as const;
 
+/** What happened to each value. */
+interface Index {
+  /** All deliveries, by arrival time. */
+  readonly inOrder: readonly Delivery[];
+  /** By outcome, and then by completion time. */
+  sendsOf(value: number): Sequence<Send>;
+  deliveriesOf(value: number): Sequence<Delivery>;
+  drainsOf(value: number): Sequence<number>;
+}
+
+function indexOf({ sends, deliveries, drained }: QueueHistory): Index {
+  const inOrder = deliveries.toSorted(byTime);
+  const sendsOf = indexedBy(sends, ({ value }) => value);
+  return {
+    inOrder,
+    sendsOf: (value) => [...sendsOf(value)].sort(bestFirst),
+    deliveriesOf: indexedBy(inOrder, ({ value }) => value),
+    drainsOf: indexedBy(drained, (value) => value),
+  };
+}
+
 /**
- * All messages that were sent, delivered or drained. Sent messages come first, by outcome and then
+ * The messages that a finding may count, which are few. Sent messages come first, by outcome and then
  * completion time.
  */
-function messagesOf({ sends, deliveries, drained }: QueueHistory): readonly Message[] {
-  const sent = Map.groupBy(sends.toSorted(bestFirst), ({ value }) => value);
-  const delivered = Map.groupBy(deliveries.toSorted(byTime), ({ value }) => value);
-  const left = Map.groupBy(drained, (value) => value);
-  const neverSent = [...new Set([...delivered.keys(), ...left.keys()])]
-    .filter((value) => !sent.has(value))
-    .sort((one, other) => one - other);
-  return [...sent.keys(), ...neverSent].map((value) => ({
-    value,
-    ...attemptsOf(sent.get(value) ?? []),
-    deliveries: delivered.get(value) ?? [],
-    drained: left.get(value)?.length ?? 0,
-  }));
+function irregularMessages(
+  { sends, deliveries, drained }: QueueHistory,
+  { sendsOf, deliveriesOf, drainsOf }: Index,
+): readonly Message[] {
+  const lists = [sends.map(({ value }) => value), deliveries.map(({ value }) => value), drained];
+  const values = sortedBy(concatenated(lists), (value) => value);
+  const messages = values
+    .filter((value, index) => index === 0 || value !== values.at(index - 1))
+    .map((value): Message => {
+      const { send, attempts, sentAt } = attemptsOf([...sendsOf(value)]);
+      return {
+        value,
+        send,
+        attempts,
+        sentAt,
+        deliveries: [...deliveriesOf(value)],
+        drained: drainsOf(value).length,
+      };
+    });
+  return [...messages.filter((one) => !isRegular(one))].sort(({ send: one }, { send: other }) =>
+    one && other ? bestFirst(one, other) : Number(!one) - Number(!other),
+  );
+}
+
+/** Whether a confirmed message was consumed at most once, after it was sent, or a refused one never appeared. */
+function isRegular({ send, sentAt, deliveries, drained }: Message): boolean {
+  const appeared = deliveries.length + drained;
+  if (send?.outcome === 'fail') return appeared === 0;
+  return (
+    send?.outcome === 'ok' &&
+    appeared <= 1 &&
+    deliveries.every(({ outcome, at }) => outcome === 'ok' && at >= sentAt)
+  );
 }
 
 /** Whether a message was delivered or drained. */
@@ -238,10 +269,10 @@ export interface Delivery {
 }
 
 export interface QueueHistory {
-  readonly sends: readonly Send[];
+  readonly sends: Sequence<Send>;
   readonly deliveries: readonly Delivery[];
   /** The messages that were drained from the queue at the end. They count as consumed. */
-  readonly drained: readonly number[];
+  readonly drained: Sequence<number>;
 }
 
 interface MessageReference {

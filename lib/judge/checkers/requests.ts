@@ -1,3 +1,4 @@
+import { groupedBy, type Sequence, sortedBy } from '../../core/sequence.ts';
 import type { Completion } from '../../history/format/load-events.ts';
 import { type Counted, counted } from './examples.ts';
 
@@ -11,11 +12,11 @@ export interface Request {
   /** `open` is treated as `info`: the request may or may not have been served. */
   readonly outcome: Completion['type'] | 'open';
   /** The backend that responded, as named in the response. */
-  readonly backend?: string;
+  readonly backend?: string | undefined;
   /** The backends that are allowed to respond. Absent: any backend. Empty: none. */
-  readonly expectedBackends?: readonly string[];
+  readonly expectedBackends?: readonly string[] | undefined;
   /** The status of the response, for example 503. */
-  readonly status?: number;
+  readonly status?: number | undefined;
 }
 
 export interface FailedRequest extends Pick<Request, 'id' | 'clientIndex' | 'due' | 'status'> {}
@@ -43,14 +44,17 @@ export interface RequestsResult {
 export function checkRequests({
   requests,
 }: {
-  readonly requests: readonly Request[];
+  readonly requests: Sequence<Request>;
 }): RequestsResult {
-  const ordered = requests.toSorted((one, other) => one.due - other.due || one.id - other.id);
+  const ordered = sortedBy(
+    sortedBy(requests, ({ id }) => id),
+    ({ due }) => due,
+  );
   const open = ordered.filter(({ outcome }) => outcome !== 'ok' && outcome !== 'fail');
   return {
     indeterminate: counted(open.map(reference)),
-    misrouted: counted(ordered.flatMap(misrouted)),
-    byBackend: [...Map.groupBy(ordered, ({ backend }) => backend)]
+    misrouted: counted(ordered.map(misrouted).filter((one) => one !== undefined)),
+    byBackend: [...groupedBy(ordered, ({ backend }) => backend)]
       .flatMap(([backend, { length }]) => (backend === undefined ? [] : { backend, count: length }))
       .sort((one, other) => (one.backend < other.backend ? -1 : 1)),
   };
@@ -60,10 +64,10 @@ function reference({ id, clientIndex, due, status }: Request): FailedRequest {
   return { id, clientIndex, due, ...(status === undefined ? {} : { status }) };
 }
 
-function misrouted(request: Request): readonly MisroutedRequest[] {
+function misrouted(request: Request): MisroutedRequest | undefined {
   const { outcome, backend, expectedBackends } = request;
-  if (outcome !== 'ok' && outcome !== 'fail') return [];
-  if (backend === undefined || expectedBackends === undefined) return [];
-  if (expectedBackends.includes(backend)) return [];
-  return [{ ...reference(request), backend, expectedBackends }];
+  if (outcome !== 'ok' && outcome !== 'fail') return undefined;
+  if (backend === undefined || expectedBackends === undefined) return undefined;
+  if (expectedBackends.includes(backend)) return undefined;
+  return { ...reference(request), backend, expectedBackends };
 }

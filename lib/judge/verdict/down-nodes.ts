@@ -1,7 +1,9 @@
+import type { Sequence } from '../../core/sequence.ts';
 import { formatMs } from '../../core/text/duration.ts';
 import { shortList } from '../../core/text/wording.ts';
 import type { History } from '../../history/events.ts';
 import type { DownService } from '../../history/format/run-events.ts';
+import { type Poll, pollsBySystem, upTo } from '../../history/polls.ts';
 
 /** A service that did not come back, as a history records it. */
 export interface DownNode extends DownService {
@@ -39,13 +41,15 @@ const takesWrites = (node: DownNode, { header, events }: History): boolean =>
   node.outside === undefined &&
   header.workloads
     .filter(({ nodes }) => nodes?.includes(nameOf(node)))
-    .flatMap(({ name }) => Array.from(events.operations(name)))
-    .some(
-      ({ f, outcome, machine, invokedAt }) =>
-        f === 'add' &&
-        outcome === 'ok' &&
-        machine === node.machine &&
-        invokedAt > Math.max(node.sinceMs, node.untilMs - header.stabilityMs),
+    .map(({ name }) => events.operations(name))
+    .some((operations) =>
+      operations.some(
+        ({ f, outcome, machine, invokedAt }) =>
+          f === 'add' &&
+          outcome === 'ok' &&
+          machine === node.machine &&
+          invokedAt > Math.max(node.sinceMs, node.untilMs - header.stabilityMs),
+      ),
     );
 
 /**
@@ -90,12 +94,15 @@ export const isStuck = (node: DownNode, history: History): boolean =>
 function waitedForOperator(node: DownNode, history: History): boolean {
   if (!node.needsOperator) return false;
   const [from, until] = [dueFrom(node, history), node.untilMs - OPERATOR_WITHIN_MS];
-  const polls = history.events
-    .of('observation')
-    .filter(({ machine, t }) => machine === node.machine && t > from && t <= until);
-  const systems = [...Map.groupBy(polls, ({ system }) => system).values()];
-  return polls.length > 0 && systems.every((own) => own.some(({ reachable }) => reachable));
+  const systems = pollsOn(node, history.events)
+    .map((polls) => upTo(polls, until).slice(upTo(polls, from).length))
+    .filter(({ length }) => length > 0);
+  return systems.length > 0 && systems.every((own) => own.some(({ reachable }) => reachable));
 }
+
+/** The polls of a node's machine, for each of its systems. */
+const pollsOn = ({ machine }: DownNode, events: History['events']): readonly Sequence<Poll>[] =>
+  [...pollsBySystem(events).values()].map(({ byMachine }) => byMachine.get(machine) ?? []);
 
 /** Whether a node used almost no CPU while the run waited for it. */
 function wasIdle(node: DownNode, history: History): boolean {
@@ -119,14 +126,11 @@ function wasIdle(node: DownNode, history: History): boolean {
 function cameBackLate(node: DownNode, events: History['events']): boolean {
   if (node.after === 'restart' || node.state === 'exited') return false;
   const readAt = events.of('final-read').findLast(({ pass }) => pass === 'live')?.t ?? node.untilMs;
-  const own = events.of('observation').filter(({ machine }) => machine === node.machine);
-  const systemsDownAt = (time: number): readonly string[] => {
-    const latest = new Map(own.filter(({ t }) => t <= time).map((one) => [one.system, one]));
-    return [...latest.values()]
-      .filter(({ reachable, role }) => !reachable || role === 'none')
-      .map(({ system }) => system);
-  };
-  return systemsDownAt(node.untilMs).length > 0 && systemsDownAt(readAt).length === 0;
+  const wasDownAt = (time: number): boolean =>
+    pollsOn(node, events)
+      .flatMap((polls) => upTo(polls, time).at(-1) ?? [])
+      .some(({ reachable, role }) => !reachable || role === 'none');
+  return wasDownAt(node.untilMs) && !wasDownAt(readAt);
 }
 
 /** `galera-1/mariadb is down since 12.3 s into the run; at the end, it had exited with code 1`. Its state may have changed in between. */

@@ -1,4 +1,4 @@
-import type { History } from '../../history/events.ts';
+import { type History, memoizePerHistory } from '../../history/events.ts';
 import type { WorkloadFacts } from '../../history/format/header.ts';
 import type { EventOf } from '../../history/history.ts';
 import { isStep } from '../../model/scenario/step.ts';
@@ -20,16 +20,16 @@ const MOMENTARY: readonly string[] = ['none', 'crash', 'restart', 'reset-peers']
 export const isHeld = (kind: string): boolean => !isStep(kind) && !MOMENTARY.includes(kind);
 
 /** The proven faults that lasted until they were healed. */
-export function heldFaults({ events }: History): readonly HeldFault[] {
-  return events.of('injection').flatMap((injection) => {
+export const heldFaults = memoizePerHistory(({ events }): readonly HeldFault[] =>
+  events.of('injection').flatMap((injection) => {
     const own = ({ index, step }: Pick<typeof injection, 'index' | 'step'>) =>
       index === injection.index && step === injection.step;
     const { provenAt: from, proofs = [] } = events.of('injected').find(own) ?? {};
     const until = events.of('healed').find(own)?.orderedAt;
     if (from === undefined || until === undefined || !isHeld(injection.fault)) return [];
     return proofs.every(({ holds }) => holds) ? { injection, from, until } : [];
-  });
-}
+  }),
+);
 
 const machineIn = (path: string): string => path.slice(0, path.indexOf('/'));
 

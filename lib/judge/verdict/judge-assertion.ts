@@ -5,7 +5,7 @@ import type { Assertion } from '../../history/format/assertion.ts';
 import { formatValue } from './format-value.ts';
 import { decide, type Gap, rulesOutPass } from './gap.ts';
 import { gapsOfFinding } from './gaps/of-finding.ts';
-import { amountOf, type Finding, type Measure, type Subject } from './measure.ts';
+import { amountOf, type Finding, type Measure, measured, type Subject } from './measure.ts';
 import { type StallEffect, stallEffectOf } from './stall-effects.ts';
 import type { Judgement } from './verdict.ts';
 
@@ -30,7 +30,7 @@ export function questionsOf(
       hint: `Known measures: ${measures.map(({ name }) => name).join(', ')}.`,
     });
   }
-  const found = measure.of(history).filter(({ subject }) => appliesTo(assertion, subject));
+  const found = measured(measure, history).filter(({ subject }) => appliesTo(assertion, subject));
   const findings = found.length > 0 ? found : [nothingFound(assertion, history)];
   return findings.map((finding) => ({ assertion, measure, finding }));
 }

@@ -9,7 +9,14 @@ import { gapsOf } from './gaps/of-run.ts';
 import { ownCauseIn } from './gaps/other-causes.ts';
 import { busyHostIn } from './host-overload.ts';
 import { appliesTo, describeFinding, type Question, questionsOf } from './judge-assertion.ts';
-import { amountOf, byLikelierCause, type Finding, type Measure, type Subject } from './measure.ts';
+import {
+  amountOf,
+  byLikelierCause,
+  type Finding,
+  type Measure,
+  measured,
+  type Subject,
+} from './measure.ts';
 import { wasStillChanging } from './unhealthy.ts';
 import type { Judgement, NotApplicable, Verdict } from './verdict.ts';
 import { answerOrWaive, covers, waiversIn } from './waivers.ts';
@@ -276,8 +283,7 @@ function obligationsOf(
   return measures
     .filter(({ obligation, standsFor }) => (obligation ?? standsFor) !== undefined)
     .flatMap((measure) =>
-      measure
-        .of(history)
+      measured(measure, history)
         .filter((finding) => isOwed(measure, finding))
         .map((finding) => ({ assertion: { measure: measure.name, atMost: 0 }, measure, finding })),
     );

@@ -1,5 +1,5 @@
 import { roundToMicrosecond } from '../../core/text/duration.ts';
-import type { History } from '../../history/events.ts';
+import { type History, memoizePerHistory } from '../../history/events.ts';
 
 /** What a finding is about: one fault, workload or system. Empty for the whole run. */
 export interface Subject {
@@ -140,3 +140,9 @@ export interface Measurement {
   readonly measure: Measure;
   readonly findings: readonly Finding[];
 }
+
+const findingsIn = memoizePerHistory(() => new Map<Measure, readonly Finding[]>());
+
+/** The findings of a measure. The report, its assertions and its obligations share them. */
+export const measured = (measure: Measure, history: History): readonly Finding[] =>
+  findingsIn(history).getOrInsertComputed(measure, () => measure.of(history));

@@ -111,9 +111,10 @@ const publicMeasure = ({ of, excuse, ...facts }: Measure): PublicMeasure => ({
 
 function publicHistory({ header, events, ...rest }: History): PublicHistory {
   const recordedOf = (type: PublicType) =>
-    events
-      .recorded(type === 'blow' ? 'injection' : type)
-      .map(({ event, position }) => ({ event: toStoredEvent(event), position }));
+    Array.from(events.recorded(type === 'blow' ? 'injection' : type), ({ event, position }) => ({
+      event: toStoredEvent(event),
+      position,
+    }));
   const recorded = recordedOf as PublicEvents['recorded'];
   const view: PublicEvents = {
     length: events.length,

@@ -3,6 +3,7 @@ import type { Assertion } from '../../history/format/assertion.ts';
 import { withDamage } from './damage.ts';
 import { judge } from './judge.ts';
 import type { Finding, Measure, Measurement } from './measure.ts';
+import { measured } from './measure.ts';
 import type { Verdict } from './verdict.ts';
 
 export type { Measurement };
@@ -35,7 +36,10 @@ export function reportOf(
   measures: readonly Measure[],
   expect?: readonly Assertion[],
 ): Report {
-  const measurements = measures.map((measure) => ({ measure, findings: measure.of(history) }));
+  const measurements = measures.map((measure) => ({
+    measure,
+    findings: measured(measure, history),
+  }));
   const verdict = judge({ history, measures, expect });
   return { history, measurements, verdict: withDamage(verdict, history, measurements) };
 }

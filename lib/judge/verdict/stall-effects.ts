@@ -1,5 +1,7 @@
+import { countBefore, numbersOf } from '../../core/sequence.ts';
 import { formatMs } from '../../core/text/duration.ts';
-import type { History } from '../../history/events.ts';
+import { type History, memoizePerHistory } from '../../history/events.ts';
+import type { WorkloadFacts } from '../../history/format/header.ts';
 import { coveredMs, intervalAt, type Period } from '../../history/load-changes.ts';
 import { downNodesIn, dueFrom, isStuck } from './down-nodes.ts';
 import type { Finding, Measure } from './measure.ts';
@@ -36,7 +38,7 @@ export function stallEffectOf(measure: Measure, finding: Finding, history: Histo
     return { kind: 'paused', forMs, because: describeStalls(stalls) };
   }
   if (measure.kind === 'safety' && workload !== undefined) {
-    const unloaded = stalls.length === 0 ? [] : faultsWithoutLoad(history, workload);
+    const unloaded = stalls.length === 0 ? [] : (faultsWithoutLoad(history).get(workload) ?? []);
     return inconclusive(
       stalls.filter((stall) => unloaded.some((moment) => overlaps(moment)(stall))),
     );
@@ -174,23 +176,21 @@ function spanOfFault({ events }: History, injection: number): Period {
   return { from: Math.min(...own), until };
 }
 
-/** The short periods just before faults in which no operation of a workload was acknowledged. */
-function faultsWithoutLoad(history: History, name: string): readonly Period[] {
+/** For each workload, the short periods just before faults in which none of its operations was acknowledged. */
+const faultsWithoutLoad = memoizePerHistory((history): ReadonlyMap<string, readonly Period[]> => {
   const { header, events } = history;
-  const workload = header.workloads.find((one) => one.name === name);
-  if (workload === undefined) return [];
-  const justBefore = (t: number): number =>
-    Math.max(workload.deadlineMs / 4, 2 * intervalAt(history, workload, t));
-  const moments = events.of('injected').map(({ t }) => ({ from: t - justBefore(t), until: t }));
-  const loaded = new Set<Period>();
-  for (const { outcome, settledAt } of events.operations(name)) {
-    if (outcome !== 'ok') continue;
-    for (const moment of moments) {
-      if (settledAt >= moment.from && settledAt <= moment.until) loaded.add(moment);
-    }
-  }
-  return moments.filter((moment) => !loaded.has(moment));
-}
+  const periodsOf = (workload: WorkloadFacts): readonly Period[] => {
+    const acknowledged = events.operations(workload.name).filter(({ outcome }) => outcome === 'ok');
+    const times = numbersOf(acknowledged, ({ settledAt }) => settledAt).sort();
+    return events.of('injected').flatMap(({ t: until }) => {
+      const from =
+        until - Math.max(workload.deadlineMs / 4, 2 * intervalAt(history, workload, until));
+      const next = times[countBefore(times, (t) => t < from)] ?? Number.POSITIVE_INFINITY;
+      return next <= until ? [] : { from, until };
+    });
+  };
+  return new Map(header.workloads.map((workload) => [workload.name, periodsOf(workload)]));
+});
 
 const longestDeadline = ({ header }: History): number =>
   Math.max(...header.workloads.map(({ deadlineMs }) => deadlineMs));

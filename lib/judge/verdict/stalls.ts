@@ -1,5 +1,5 @@
 import { formatMs } from '../../core/text/duration.ts';
-import type { History } from '../../history/events.ts';
+import { type History, memoizePerHistory } from '../../history/events.ts';
 import type { EventOf, Phase } from '../../history/history.ts';
 import { intervalsIn } from '../../history/load-changes.ts';
 
@@ -23,7 +23,7 @@ const SAMPLE_INTERVAL_MS = 1_000;
  * Operations that started late locate a stall. If operations are too infrequent for every stall to
  * delay one, the stall may be anywhere in the second before a sample.
  */
-export function stallsOf(history: History): readonly Stall[] {
+export const stallsOf = memoizePerHistory((history): readonly Stall[] => {
   const { workloads } = history.header;
   const tolerated = Math.min(...workloads.map(({ deadlineMs }) => deadlineMs)) / 4;
   const felt = samplesUnderLoad(history).flatMap(
@@ -48,7 +48,7 @@ export function stallsOf(history: History): readonly Stall[] {
     const until = Math.max(...within.map((wait) => wait.until));
     return { ...stall, from: Math.max(stall.from, from), until: Math.min(stall.until, until) };
   });
-}
+});
 
 /** The periods from the due time to the start of operations, if they exceed `longerThanMs`. */
 function lateStarts(
@@ -92,7 +92,7 @@ export const TOLERATED_PERCENT = { steal: 25, pressure: 90 } as const;
 const PRESSURE_OVER_MS = 10_000;
 
 /** The periods in which a hypervisor or other programs took CPU time that the systems needed. */
-export const hostOverloadsOf = (history: History): readonly HostOverload[] =>
+export const hostOverloadsOf = memoizePerHistory((history): readonly HostOverload[] =>
   samplesUnderLoad(history).flatMap(({ t, cpuStealPercent: steal, cpuPressurePercent: waits }) => {
     const until = t;
     return [
@@ -123,23 +123,24 @@ export const hostOverloadsOf = (history: History): readonly HostOverload[] =>
           ]
         : []),
     ];
-  });
+  }),
+);
 
 /**
  * The periods in which a flush of the disk that all machines share took more than half of the
  * shortest deadline.
  */
-export function diskStallsOf(
-  history: History,
-): readonly Pick<HostOverload, 'from' | 'until' | 'because'>[] {
-  const tolerated = Math.min(...history.header.workloads.map(({ deadlineMs }) => deadlineMs)) / 2;
-  return samplesUnderLoad(history).flatMap(({ t, diskWaitMaxMs: ms, loopDelayMaxMs }) => {
-    // A stalled harness also notices the end of the flush late.
-    if (typeof ms !== 'number' || ms - loopDelayMaxMs <= tolerated) return [];
-    const because = `the disk of this host was slow: a flush waited for ${formatMs(ms)} (tolerated: ${formatMs(tolerated)})`;
-    return [{ from: t - SAMPLE_INTERVAL_MS - ms, until: t, because }];
-  });
-}
+export const diskStallsOf = memoizePerHistory(
+  (history): readonly Pick<HostOverload, 'from' | 'until' | 'because'>[] => {
+    const tolerated = Math.min(...history.header.workloads.map(({ deadlineMs }) => deadlineMs)) / 2;
+    return samplesUnderLoad(history).flatMap(({ t, diskWaitMaxMs: ms, loopDelayMaxMs }) => {
+      // A stalled harness also notices the end of the flush late.
+      if (typeof ms !== 'number' || ms - loopDelayMaxMs <= tolerated) return [];
+      const because = `the disk of this host was slow: a flush waited for ${formatMs(ms)} (tolerated: ${formatMs(tolerated)})`;
+      return [{ from: t - SAMPLE_INTERVAL_MS - ms, until: t, because }];
+    });
+  },
+);
 
 /** The samples from the start of the steady phase to the start of the final phase. */
 function samplesUnderLoad({ events }: History): readonly EventOf<'harness'>[] {

@@ -156,9 +156,9 @@ function mayFollowFault(
     faults.some((fault) => fault.t > startedMs || !wasOver(fault)) ||
     events.of('redundancy').some(({ full, t }) => !full && isRecent(t)) ||
     header.workloads.some(({ name }) =>
-      Iterator.from(events.operations(name)).some(
-        ({ outcome, settledAt }) => outcome !== 'ok' && isRecent(settledAt),
-      ),
+      events
+        .operations(name)
+        .some(({ outcome, settledAt }) => outcome !== 'ok' && isRecent(settledAt)),
     )
   );
 }

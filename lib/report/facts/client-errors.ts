@@ -44,15 +44,20 @@ export function differingErrors(report: Report): Record<'causes' | 'symptoms', r
     // A read also fails because its node has not recovered.
     if (one.source === 'final read')
       return kind === 'access' || unrecovered.length === 0 ? 'causes' : 'symptoms';
-    const known = usual.get(patternOf(one, report.history));
-    if (isLoss || !differenceOf({ ...one, amount: one.count }, known, periods)) return 'ordinary';
+    const before = usual.get(patternOf(one, report.history));
+    if (isLoss || !differenceOf({ ...one, amount: one.count }, before, periods)) return 'ordinary';
     const lasts = kind === 'server' && coverageOf(one, periods) >= LEAST_COVERAGE;
     return kind === 'access' || lasts ? 'causes' : 'symptoms';
   });
   return { causes: causes.map(lineOf), symptoms: symptoms.map(lineOf) };
 }
 
-function errorsOf(report: Report): readonly ClientError[] {
+const known = new WeakMap<Report, readonly ClientError[]>();
+
+const errorsOf = (report: Report): readonly ClientError[] =>
+  known.getOrInsertComputed(report, findErrors);
+
+function findErrors(report: Report): readonly ClientError[] {
   const { history, verdict } = report;
   const failure = failureOf(report);
   const reads = ofFinalReads(history);
@@ -98,13 +103,12 @@ function ofOperations(history: History, outages: readonly Period[]): readonly Cl
 
 /** Any other error of a status check only shows that a node is down, as most faults intend. */
 const ofStatusChecks = ({ events }: History, outages: readonly Period[]): readonly ClientError[] =>
-  events
-    .of('observation')
-    .flatMap(({ t, system, error: text }) =>
+  [...events.of('observation').filter(({ error }) => error !== undefined)].flatMap(
+    ({ t, system, error: text }) =>
       text !== undefined && kindOf(text) === 'access' && periodAt(outages, t)
         ? { system, source: 'status check', text, count: 1, from: t, to: t }
         : [],
-    );
+  );
 
 /** What our clients and waits put before the error that they got. */
 const PREFACE =

@@ -1,6 +1,8 @@
+import { type Sequence, viewOf } from '../../core/sequence.ts';
 import type { History } from '../../history/events.ts';
 import type { Completion } from '../../history/format/load-events.ts';
 import type { EventOf } from '../../history/history.ts';
+import { heldIn } from '../../judge/measures/history/final-reads.ts';
 import { downNodesIn } from '../../judge/verdict/down-nodes.ts';
 import type { MeasuredFinding } from '../../judge/verdict/report.ts';
 import { isStep } from '../../model/scenario/step.ts';
@@ -141,7 +143,10 @@ function failingPeriod(
   { measure: { name }, finding: { evidence, status, subject, outages } }: MeasuredFinding,
   { history, faults, searched, isRedundantAt }: Known,
 ): FailingPeriod | undefined {
-  const events = evidence.flatMap((position) => history.events.at(position) ?? []);
+  // A loss may have millions.
+  const events = viewOf(evidence.length, (at) => history.events.at(evidence[at] ?? -1)).filter(
+    (one) => one !== undefined,
+  );
   const shown = spanOf(events.filter(({ type }) => type !== 'injected'));
   if (events.length === 0) return undefined;
   const own = faults.find(
@@ -154,8 +159,10 @@ function failingPeriod(
       : faults.findLast(({ from }) => isRedundantAt(from) && !isRedundantAt(searched.to));
   const from = (own ?? suspect ?? searched).from;
   if (LOSSES.includes(name)) {
-    const acknowledged = events.flatMap((one) => (one.type === 'ok' ? one : []));
-    const machines = [...new Set(acknowledged.flatMap(({ machine }) => machine ?? []))];
+    const acknowledged = events.filter((one): one is Completion => one.type === 'ok');
+    const machines = [...new Set(acknowledged.map(({ machine }) => machine))].filter(
+      (one) => one !== undefined,
+    );
     const span = acknowledged.length > 0 ? spanOf(acknowledged) : searched;
     const step = acknowledged.length > 0 ? stepAt(span.from, from, faults) : undefined;
     const loss = { ...span, machines, step, isKept: areKept(acknowledged, history) };
@@ -195,18 +202,18 @@ function stepAt(
 }
 
 /** Whether each machine has the writes that it acknowledged at the end, or had them until the harness rebuilt it. */
-const areKept = (writes: readonly Completion[], { events }: History): boolean =>
+const areKept = (writes: Sequence<Completion>, { events }: History): boolean =>
   writes.length > 0 &&
   writes.every(({ workload, id, machine }) => {
-    const value = events.invocation(workload, id)?.value;
     const reads = events
       .of('final-read')
       .filter((one) => one.workload === workload && one.machine === machine);
-    const read = reads.find((one) => one.beforeRebuild)?.beforeRebuild ?? reads.at(-1);
-    return read?.elements?.some((one) => one === value);
+    const { elements = [] } =
+      reads.find((one) => one.beforeRebuild)?.beforeRebuild ?? reads.at(-1) ?? {};
+    return heldIn({ elements })(events.invocation(workload, id)?.value);
   });
 
-const spanOf = (events: readonly { readonly t: number }[]): Period => ({
+const spanOf = (events: Sequence<{ readonly t: number }>): Period => ({
   from: events.reduce((least, { t }) => Math.min(least, t), Number.POSITIVE_INFINITY),
   to: events.reduce((most, { t }) => Math.max(most, t), 0),
 });

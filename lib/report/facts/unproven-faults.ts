@@ -2,6 +2,7 @@ import { shortLine } from '../../core/text/short-line.ts';
 import type { History } from '../../history/events.ts';
 import type { Proof } from '../../history/format/fault-events.ts';
 import type { EventOf } from '../../history/history.ts';
+import { pollsBySystem, upTo } from '../../history/polls.ts';
 import { entryName, isStep } from '../../model/scenario/step.ts';
 import { FAULT_REMEDIES } from '../text/fault-remedies.ts';
 
@@ -41,9 +42,9 @@ export function proofGapsIn(
 const REPEAT = 'Check the host with `blackstart doctor`, and repeat the run.';
 
 function whyNoTarget({ t, target }: EventOf<'injection'>, { events }: History): string {
-  const polls = events.of('observation').filter((poll) => poll.t <= t);
-  const latest = new Map(polls.map((poll) => [`${poll.system} ${poll.machine}`, poll]));
-  const roles = [...latest.values()]
+  const roles = [...pollsBySystem(events).values()]
+    .flatMap(({ byMachine }) => [...byMachine.values()])
+    .flatMap((polls) => upTo(polls, t).at(-1) ?? [])
     .filter(({ role }) => role === 'primary' || role === 'replica')
     .map(({ machine, role, system }) => `${machine} was ${role} of ${system}`);
   return `no machine matched '${target}' when it was due (${roles.join(', ') || 'none reported a role'})`;

@@ -3,7 +3,7 @@ import { formatMs } from '../../core/text/duration.ts';
 import type { History } from '../../history/events.ts';
 import { runCheck } from '../../judge/measures/data-models/index.ts';
 import { DATA_NOUNS, lossesOfWriteSteps } from '../../judge/measures/durability/lost-old-data.ts';
-import { probesOf } from '../../judge/measures/history/probes.ts';
+import { probesOnSystem } from '../../judge/measures/history/probes.ts';
 import { formatValue } from '../../judge/verdict/format-value.ts';
 import { amountOf, type Finding } from '../../judge/verdict/measure.ts';
 import type { Report } from '../../judge/verdict/report.ts';
@@ -150,11 +150,9 @@ function rejoinSentences(report: Report): readonly string[] {
     // The fault has not taken a node out.
     if (ms === 0) return [];
     const mib = sum(missed, ({ write }) => Number(write.settings['mib']));
-    const probes = history.header.workloads
-      .flatMap((workload) => (workload.system === system ? probesOf(history, workload) : []))
-      .filter(
-        ({ due, outcome }) => outcome !== 'open' && due >= fault.until && due <= fault.until + ms,
-      );
+    const probes = probesOnSystem(history, system ?? '').filter(
+      ({ due, outcome }) => outcome !== 'open' && due >= fault.until && due <= fault.until + ms,
+    );
     const slowestMs = probes.reduce((most, one) => Math.max(most, one.settledAt - one.due), 0);
     const good = probes.filter((one) => one.good).length;
     const clients = `Meanwhile, ${good.toLocaleString('en')} of ${probes.length.toLocaleString('en')} operations succeeded in time, and the slowest took ${formatMs(slowestMs)}`;

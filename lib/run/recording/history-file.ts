@@ -5,6 +5,7 @@ import type { Header } from '../../history/format/header.ts';
 import type { HistoryEvent, Recorder } from '../../history/history.ts';
 import { storedLine } from '../../history/history.ts';
 import { HistoryParser } from '../../history/parse.ts';
+import { useSmallHeap } from '../../platforms/docker/host/real-time.ts';
 import { appendToReportFile, openReportFile } from '../store/report-file.ts';
 import { type AppendedFile, withBufferedWrites } from './appended-file.ts';
 
@@ -52,6 +53,8 @@ const lineOf = (line: Header | HistoryEvent): string => `${storedLine(line)}\n`;
 
 /** How much of a file is read, and parsed, at a time. */
 const CHUNK_BYTES = 2 ** 20;
+/** A history of more chunks is that of a long run. */
+const LONG_RUN_CHUNKS = 32;
 const LINE_END = 0x0a;
 
 /**
@@ -84,7 +87,11 @@ async function* wholeLines(path: string, rest: string): AsyncGenerator<string> {
 async function* chunksOf(path: string): AsyncGenerator<Buffer> {
   const stream = createReadStream(path, { highWaterMark: CHUNK_BYTES });
   try {
-    for await (const chunk of stream) yield chunk;
+    let count = 0;
+    for await (const chunk of stream) {
+      if (++count === LONG_RUN_CHUNKS) useSmallHeap();
+      yield chunk;
+    }
   } catch (cause) {
     throw new UsageError(`${path}: expected a readable history file, found none`, {
       hint: 'Use the history.jsonl of a run. `ls reports` shows all runs.',

@@ -75,7 +75,7 @@ test('machines are polled at the interval of the scenario, and no measure report
     .recorded('observation')
     .filter(({ event }) => event.machine === 'toy-1')
     .map(({ event }) => event.t);
-  const pauses = polls.slice(1).map((t, index) => t - (polls[index] ?? 0));
+  const pauses = polls.slice(1).map((t, index) => t - (polls.at(index) ?? 0));
   expect(Math.min(...pauses)).toBeGreaterThanOrEqual(400);
   const redundancy = verdict.judgements.find(({ measure }) => measure.name === 'rto.redundancy');
   expect(redundancy?.finding).toMatchObject({ status: 'known', resolution: expect.any(Number) });

@@ -1,3 +1,4 @@
+import { concatenated } from '../../core/sequence.ts';
 import { formatMs } from '../../core/text/duration.ts';
 import { repairsOf } from '../../history/harness-log.ts';
 import { probesOf } from '../../judge/measures/history/probes.ts';
@@ -111,8 +112,9 @@ export function baselineResultOf(report: Report): BaselineResult | NoResult {
   if (failure !== undefined || from === undefined || until === undefined) {
     return failure ?? { kind: 'unknown', because: verdict.because };
   }
-  const writes = history.header.workloads
-    .flatMap((workload) => probesOf(history, workload))
+  const writes = concatenated(
+    history.header.workloads.map((workload) => probesOf(history, workload)),
+  )
     .filter(({ f, outcome }) => outcome === 'ok' && !READS.includes(f))
     .filter(({ due, settledAt }) => due >= from && settledAt <= until);
   const { latencies } = summarizeLatency(writes.map(({ due, settledAt }) => settledAt - due));

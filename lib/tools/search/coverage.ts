@@ -52,7 +52,7 @@ const until = <Type extends NonOperationType>(
   type: Type,
   { events, position }: Before,
 ): readonly EventOf<Type>[] =>
-  events.recorded(type).flatMap((one) => (one.position < position ? [one.event] : []));
+  [...events.recorded(type)].flatMap((one) => (one.position < position ? [one.event] : []));
 
 function stateAt(injection: EventOf<'injection'>, before: Before): State {
   // A heal is recorded only after it is verified, so compare by time, not by position.

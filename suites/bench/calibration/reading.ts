@@ -52,14 +52,14 @@ function only(findings: readonly Finding[]): Finding {
 }
 
 function latenessAround(t: number, history: History): number {
-  const probes = history.header.workloads.flatMap((workload) => probesOf(history, workload));
+  const probes = history.header.workloads.flatMap((workload) => [...probesOf(history, workload)]);
   const around = probes.filter(({ due }) => Math.abs(due - t) <= AROUND_MS);
   return Math.max(...around.map(({ invokedAt, due }) => invokedAt - due));
 }
 
 function answersIn(history: History): Reading['answers'] {
   const answers = { good: 0, late: 0, fail: 0, info: 0, open: 0 };
-  const probes = history.header.workloads.flatMap((workload) => probesOf(history, workload));
+  const probes = history.header.workloads.flatMap((workload) => [...probesOf(history, workload)]);
   for (const { good, outcome } of probes) {
     if (outcome === 'ok') answers[good ? 'good' : 'late'] += 1;
     else answers[outcome] += 1;

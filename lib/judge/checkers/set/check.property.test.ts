@@ -47,8 +47,8 @@ describe('any history', () => {
     const pair = anyHistory().chain((history) =>
       fc
         .record({
-          adds: shuffled(history.adds),
-          reads: shuffled(history.reads),
+          adds: shuffled([...history.adds]),
+          reads: shuffled([...history.reads]),
           finalReads: shuffled(history.finalReads),
         })
         .map((other): [SetHistory, SetHistory] => [
@@ -104,7 +104,7 @@ describe('a correct history', () => {
     fc.assert(
       fc.property(correctHistory(), fc.nat(), (history, nth) => {
         const acknowledged = history.adds.filter(({ outcome }) => outcome === 'ok');
-        const value = acknowledged[nth % acknowledged.length]?.value;
+        const value = acknowledged.at(nth % acknowledged.length)?.value;
         fc.pre(value !== undefined);
         expect(anomalies(inject(history, value))).toEqual(expect.arrayContaining(names));
       }),
@@ -186,7 +186,7 @@ function lateReads(history: SetHistory, holes: readonly (readonly number[])[]): 
 function measuredHistory({ adds, finalReads }: SetHistory) {
   const base = { workload: 'set' };
   return literalHistory([
-    ...adds.flatMap(({ id, value, invokedAt: t, settledAt, outcome }) => [
+    ...[...adds].flatMap(({ id, value, invokedAt: t, settledAt, outcome }) => [
       { t, type: 'invoke' as const, ...base, id, clientIndex: 0, due: t, f: 'add', value },
       ...(outcome === 'open' ? [] : [{ t: settledAt, type: outcome, ...base, id }]),
     ]),

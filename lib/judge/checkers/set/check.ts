@@ -1,13 +1,13 @@
 import { counted } from '../examples.ts';
-import { type Bits, combine, eachBit, firstBits, noBits, wordOf } from './bits.ts';
 import { type Elements, elementsOf } from './elements.ts';
-import { Flickers, StaleReads } from './incomplete-reads.ts';
+import { Flickers, type ScannedRead, StaleReads } from './incomplete-reads.ts';
 import type { FinalRead, Read, ReadReference, SetHistory, SetResult } from './types.ts';
 
 /**
  * Checks the reads of a grow-only set for duplicates, flicker and staleness. An add with an unknown
  * outcome may or may not be present; only what reads saw counts. Reads and adds at the same instant
- * are concurrent. measures/data-models/set.ts counts lost, phantom and divergent elements.
+ * are concurrent. A read of some ranges says nothing about the elements outside them. Its check
+ * takes time in proportion to those ranges. measures/data-models/set.ts counts lost, phantom and divergent elements.
  *
  * Based on jepsen.checker/set-full, with three differences. Jepsen's search for duplicates cannot
  * find any (it tests for multiplicities below 1), it does not report flicker, and it uses only the
@@ -15,21 +15,18 @@ import type { FinalRead, Read, ReadReference, SetHistory, SetResult } from './ty
  */
 export function checkSet(history: SetHistory): SetResult {
   const elements = elementsOf(history.adds);
-  const reads = inOrder(history.reads);
+  const reads = inOrder([...history.reads]);
   const finals = history.finalReads.toSorted((one, other) => one.evidence - other.evidence);
   const scanner = new Scanner(elements);
   const scan = { elements, reads, finals, scanner };
-  const { last, lost } = finalState(scan);
-  const seen = new Sightings(elements);
-  const staleReads = new StaleReads(elements, lost);
-  const flickers = new Flickers({ elements, reads, last, seenIn: seen.seenIn });
+  const isLast = presentAtEnd(scan);
+  const staleReads = new StaleReads(elements, (element) => finals.length > 0 && !isLast(element));
+  const flickers = new Flickers(elements, isLast);
   for (const [position, read] of reads.entries()) {
-    seen.learnUntil(read.invokedAt);
-    const present = scanner.scan(read.elements, position);
-    const scanned = { read, position, present, seen: seen.bits };
+    const contents = scanner.scan(read.elements, position);
+    const scanned = { ...contents, read, lacking: lackingIn(read, contents.has, elements) };
     staleReads.inspect(scanned);
     flickers.inspect(scanned);
-    seen.add(read, position, present);
   }
   return {
     duplicates: duplicatesIn(scan),
@@ -54,22 +51,30 @@ interface Scan {
   readonly scanner: Scanner;
 }
 
-/**
- * `last` has the elements that may have been added and are in every final read, or else in the last
- * read. `lost` has the acknowledged elements that a final read lacks.
- */
-function finalState({ elements, reads, finals, scanner }: Scan): { last: Bits; lost: Bits } {
-  const { size, possible, acknowledged } = elements;
-  const contents =
-    finals.length > 0
-      ? finals.map((read, at) => scanner.scan(read.elements, reads.length + at))
-      : [scanner.scan(reads.at(-1)?.elements ?? [], reads.length - 1)];
-  const last = contents.reduce(
-    (all, one) => combine(all, one, (a, b) => a & b),
-    firstBits(possible, size),
-  );
-  const expected = firstBits(finals.length > 0 ? acknowledged : 0, size);
-  return { last, lost: combine(expected, last, (a, b) => a & ~b) };
+/** Whether an element may have been added, and is in every final read, or else in the last read. */
+function presentAtEnd({ elements, reads, finals, scanner }: Scan): (element: number) => boolean {
+  const ends = finals.length > 0 ? finals : reads.slice(-1);
+  const first = finals.length > 0 ? reads.length : reads.length - 1;
+  const copies = new Uint16Array(elements.size);
+  for (const [at, read] of ends.entries())
+    for (const element of scanner.scan(read.elements, first + at).present)
+      copies[element] = (copies[element] ?? 0) + 1;
+  return (element) => element < elements.possible && copies[element] === ends.length;
+}
+
+function lackingIn(
+  { within }: Read,
+  has: ScannedRead['has'],
+  { index }: Elements,
+): ScannedRead['lacking'] {
+  return within?.flatMap(([from, until]) => {
+    const lacking: number[] = [];
+    for (let value = from; value < until; value += 1) {
+      const element = index.indexOf(value);
+      if (element >= 0 && !has(element)) lacking.push(element);
+    }
+    return lacking;
+  });
 }
 
 function duplicatesIn(scan: Scan): SetResult['duplicates'] {
@@ -91,48 +96,6 @@ function readAt(position: number, { reads, finals }: Scan): ReadReference {
   return { machine, pass, evidence };
 }
 
-/**
- * Merges the contents of reads in order of completion. It stores only the reads that are still in
- * flight.
- */
-class Sightings {
-  /** The union of the contents of all completed reads. */
-  readonly bits: Bits;
-  /** For each element, the position of the first completed read that contained it, or -1. */
-  readonly seenIn: Int32Array;
-  readonly #pending: { readonly read: Read; readonly position: number; readonly present: Bits }[] =
-    [];
-
-  constructor({ size }: Elements) {
-    this.bits = noBits(size);
-    this.seenIn = new Int32Array(size).fill(-1);
-  }
-
-  add(read: Read, position: number, present: Bits): void {
-    const later = this.#pending.findIndex((pending) => pending.read.settledAt > read.settledAt);
-    this.#pending.splice(later < 0 ? this.#pending.length : later, 0, { read, position, present });
-  }
-
-  /** Merges the reads that completed before a time. */
-  learnUntil(time: number): void {
-    const open = this.#pending.findIndex(({ read }) => !(read.settledAt < time));
-    const completed = this.#pending.splice(0, open < 0 ? this.#pending.length : open);
-    for (const { position, present } of completed) this.#merge(present, position);
-  }
-
-  #merge(present: Bits, position: number): void {
-    const { bits, seenIn } = this;
-    for (let word = 0; word < present.length; word += 1) {
-      const fresh = wordOf(present, word) & ~wordOf(bits, word);
-      if (fresh === 0) continue;
-      bits[word] = wordOf(bits, word) | fresh;
-      eachBit(fresh, word, (element) => {
-        seenIn[element] = position;
-      });
-    }
-  }
-}
-
 /** The most copies of a value in any one read, and the position of that read. */
 interface Multiplicity {
   readonly value: number;
@@ -143,6 +106,9 @@ interface Multiplicity {
 /** Converts reads into sets of indexes, and records the duplicates in them. */
 class Scanner {
   readonly #elements: Elements;
+  /** For each element, the number of the last scan that found it. */
+  readonly #foundIn: Int32Array;
+  #scans = 0;
   /** The number of extra copies of each element in the current read. All 0 between reads. */
   readonly #repeats: Int32Array;
   readonly #most: Int32Array;
@@ -152,15 +118,17 @@ class Scanner {
 
   constructor(elements: Elements) {
     this.#elements = elements;
+    this.#foundIn = new Int32Array(elements.size);
     this.#repeats = new Int32Array(elements.size);
     this.#most = new Int32Array(elements.size);
     this.#mostIn = new Int32Array(elements.size);
   }
 
-  /** Returns the elements of a read. `position` identifies the read in findings. */
-  scan(elements: ArrayLike<number>, position: number): Bits {
-    const { index, size } = this.#elements;
-    const present = noBits(size);
+  /** Returns the elements of a read. `position` identifies the read in findings. `has` holds until the next scan. */
+  scan(elements: ArrayLike<number>, position: number): Pick<ScannedRead, 'present' | 'has'> {
+    const { index } = this.#elements;
+    const [foundIn, scan] = [this.#foundIn, ++this.#scans];
+    const present: number[] = [];
     const neverSent = new Map<number, number>();
     const repeated: number[] = [];
     for (let at = 0; at < elements.length; at += 1) {
@@ -170,14 +138,12 @@ class Scanner {
         neverSent.set(value, (neverSent.get(value) ?? 0) + 1);
         continue;
       }
-      const word = element >>> 5;
-      const before = present[word] ?? 0;
-      const after = before | (1 << (element & 31));
-      if (before === after) this.#repeat(element, repeated);
-      else present[word] = after;
+      if (foundIn[element] === scan) this.#repeat(element, repeated);
+      else present.push(element);
+      foundIn[element] = scan;
     }
     this.#settle(repeated, neverSent, position);
-    return present;
+    return { present, has: (element) => foundIn[element] === scan };
   }
 
   /** The values that a read contained more often than they can have been added, sorted by value. */

@@ -1,3 +1,4 @@
+import { countBefore, numbersOf, type Sequence, sortedBy } from '../../../core/sequence.ts';
 import type { Add } from './types.ts';
 
 /**
@@ -26,10 +27,16 @@ export interface Elements {
 /**
  * Assigns an index to every value. A value that was sent more than once counts by its best outcome.
  */
-export function elementsOf(adds: readonly Add[]): Elements {
-  const index = new ValueIndex(Float64Array.from(adds, ({ value }) => value));
+export function elementsOf(adds: Sequence<Add>): Elements {
+  const index = new ValueIndex(numbersOf(adds, ({ value }) => value));
   const columns = emptyColumns(adds.length);
-  const [ok, unknown, failed] = classes(adds);
+  const inOrder = sortedBy(
+    sortedBy(adds, ({ id }) => id),
+    ({ settledAt }) => settledAt,
+  );
+  const ok = inOrder.filter(({ outcome }) => outcome === 'ok');
+  const unknown = inOrder.filter(({ outcome }) => outcome === 'info' || outcome === 'open');
+  const failed = inOrder.filter(({ outcome }) => outcome === 'fail');
   for (const add of ok) enter(add, index, columns);
   const acknowledged = index.size;
   for (const add of unknown) enter(add, index, columns);
@@ -43,13 +50,7 @@ export function acknowledgedBefore(
   { acknowledged, acknowledgedAt }: Elements,
   time: number,
 ): number {
-  let [low, high] = [0, acknowledged];
-  while (low < high) {
-    const middle = (low + high) >>> 1;
-    if ((acknowledgedAt[middle] ?? 0) < time) low = middle + 1;
-    else high = middle;
-  }
-  return low;
+  return countBefore(acknowledgedAt.subarray(0, acknowledged), (at) => at < time);
 }
 
 function emptyColumns(size: number) {
@@ -57,19 +58,6 @@ function emptyColumns(size: number) {
     acknowledgedAt: new Float64Array(size),
     attempts: new Int32Array(size),
   };
-}
-
-function classes(adds: readonly Add[]): [Add[], Add[], Add[]] {
-  const sorted: [Add[], Add[], Add[]] = [[], [], []];
-  for (const add of adds)
-    sorted[add.outcome === 'ok' ? 0 : add.outcome === 'fail' ? 2 : 1].push(add);
-  for (const group of sorted) group.sort(bySettlement);
-  return sorted;
-}
-
-function bySettlement(one: Add, other: Add): number {
-  if (one.settledAt !== other.settledAt) return one.settledAt < other.settledAt ? -1 : 1;
-  return one.id - other.id;
 }
 
 function enter(add: Add, index: ValueIndex, columns: ReturnType<typeof emptyColumns>): void {

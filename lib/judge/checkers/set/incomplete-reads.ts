@@ -1,147 +1,125 @@
 import { EXAMPLES, Worst } from '../examples.ts';
-import { type Bits, below, countBits, eachBit, lowest, noBits, popcount, wordOf } from './bits.ts';
 import { acknowledgedBefore, type Elements } from './elements.ts';
 import type { Flicker, Read, SetResult, StaleRead } from './types.ts';
 
-interface Settings {
-  readonly elements: Elements;
-  /** In order of invocation. */
-  readonly reads: readonly Read[];
-  /**
-   * The elements that are present at the end. Other elements count as lost, not as
-   * flicker.
-   */
-  readonly last: Bits;
-  /** Position of the read that saw an element first. */
-  readonly seenIn: Int32Array;
+/** A read, with its elements as indexes. */
+export interface ScannedRead {
+  readonly read: Read;
+  readonly present: readonly number[];
+  /** The elements in its ranges that it lacks. Undefined for a read of the whole set. */
+  readonly lacking: readonly number[] | undefined;
+  has(element: number): boolean;
 }
 
-/** Consecutive reads that all lack an element. */
-interface Stretch {
+/** Consecutive reads that all cover an element, and lack it. */
+interface Absence {
   readonly element: number;
-  /** Position of the first of them. */
-  readonly since: number;
-  /** Position after the last of them. */
-  readonly end: number;
+  /** The ids of the first few of them. */
+  readonly reads: number[];
   readonly from: number;
-  readonly until: number;
+  until: number;
 }
 
 /**
  * Finds elements that one read contained, a later read lacked, and that are present at the end. A
- * missing element that no read has contained yet counts as staleness instead.
+ * missing element that no read has contained yet counts as staleness instead. It gets the reads in
+ * order of invocation.
  */
 export class Flickers {
-  /** Elements that flickered. */
-  readonly #flickered: Bits;
-  readonly #settings: Settings;
-  /** The elements that are currently absent. */
-  readonly #open: Bits;
-  /** For each absent element, the position of the first read of its current absence. */
-  readonly #since: Int32Array;
-  readonly #worst = new Worst<Stretch>(byDuration);
+  readonly #elements: Elements;
+  readonly #isLast: (element: number) => boolean;
+  /** The elements that any read has contained. */
+  readonly #seen: number[] = [];
+  /** For each element, the read that contained it and completed first. */
+  readonly #seenAt: Float64Array;
+  readonly #seenBy: Float64Array;
+  readonly #open = new Map<number, Absence>();
+  readonly #flickered = new Set<number>();
+  readonly #worst = new Worst<Absence>(byDuration);
 
-  constructor(settings: Settings) {
-    const { size } = settings.elements;
-    this.#settings = settings;
-    this.#flickered = noBits(size);
-    this.#open = noBits(size);
-    this.#since = new Int32Array(size);
+  /** @param isLast whether an element is present at the end. Other elements count as lost. */
+  constructor(elements: Elements, isLast: (element: number) => boolean) {
+    this.#elements = elements;
+    this.#isLast = isLast;
+    this.#seenAt = new Float64Array(elements.size).fill(Number.POSITIVE_INFINITY);
+    this.#seenBy = new Float64Array(elements.size);
   }
 
-  inspect({ present, seen, position }: ScannedRead): void {
-    const { last } = this.#settings;
-    for (let word = 0; word < present.length; word += 1) {
-      const absent = wordOf(seen, word) & ~wordOf(present, word) & wordOf(last, word);
-      const open = wordOf(this.#open, word);
-      if (absent === open) continue;
-      eachBit(absent & ~open, word, (element) => {
-        this.#since[element] = position;
-      });
-      eachBit(open & ~absent, word, (element) => this.#close(element, position));
-      this.#open[word] = absent;
-      this.#flickered[word] = wordOf(this.#flickered, word) | absent;
+  inspect({ read: { id, invokedAt, settledAt }, present, lacking, has }: ScannedRead): void {
+    for (const element of lacking ?? this.#seen.filter((one) => !has(one))) {
+      if (!((this.#seenAt[element] ?? 0) < invokedAt && this.#isLast(element))) continue;
+      const begun = { element, reads: [], from: invokedAt, until: settledAt };
+      const absence = this.#open.getOrInsert(element, begun);
+      if (absence.reads.length < EXAMPLES) absence.reads.push(id);
+      absence.until = Math.max(absence.until, settledAt);
+      this.#flickered.add(element);
+    }
+    for (const element of present) {
+      if (this.#open.size > 0) this.#close(element);
+      const seenAt = this.#seenAt[element] ?? 0;
+      if (seenAt === Number.POSITIVE_INFINITY) this.#seen.push(element);
+      if (settledAt >= seenAt) continue;
+      this.#seenAt[element] = settledAt;
+      this.#seenBy[element] = id;
     }
   }
 
   result(): SetResult['flicker'] {
-    const end = this.#settings.reads.length;
-    for (const [word, bits] of this.#open.entries()) {
-      eachBit(bits, word, (element) => this.#close(element, end));
-    }
-    this.#open.fill(0);
+    for (const element of this.#open.keys()) this.#close(element);
     const { count, examples } = this.#worst.counted();
     return {
       count,
-      examples: examples.map((stretch) => this.#describe(stretch)),
-      elements: countBits(this.#flickered),
+      examples: examples.map((absence) => this.#describe(absence)),
+      elements: this.#flickered.size,
     };
   }
 
-  #close(element: number, end: number): void {
-    const { reads } = this.#settings;
-    const since = this.#since[element] ?? 0;
-    const from = reads[since]?.invokedAt ?? Number.NaN;
-    let until = from;
-    for (let position = since; position < end; position += 1) {
-      until = Math.max(until, reads[position]?.settledAt ?? until);
-    }
-    this.#worst.offer({ element, since, end, from, until });
+  #close(element: number): void {
+    const absence = this.#open.get(element);
+    if (absence !== undefined) this.#worst.offer(absence);
+    this.#open.delete(element);
   }
 
-  #describe({ element, since, end, from, until }: Stretch): Flicker {
-    const { elements, reads, seenIn } = this.#settings;
+  #describe({ element, reads, from, until }: Absence): Flicker {
     return {
-      value: elements.values[element] ?? Number.NaN,
-      seenBy: reads[seenIn[element] ?? 0]?.id ?? Number.NaN,
-      absent: reads.slice(since, Math.min(end, since + EXAMPLES)).map(({ id }) => id),
+      value: this.#elements.values[element] ?? Number.NaN,
+      seenBy: this.#seenBy[element] ?? Number.NaN,
+      absent: reads,
       durationMs: until - from,
     };
   }
 }
 
-function byDuration(one: Stretch, other: Stretch): number {
+function byDuration(one: Absence, other: Absence): number {
   const longer = other.until - other.from - (one.until - one.from);
   return longer || one.from - other.from || one.element - other.element;
-}
-
-/** A read, as seen by the pass over all reads in order of invocation. */
-interface ScannedRead {
-  readonly read: Read;
-  /** From 0, in order of invocation. */
-  readonly position: number;
-  readonly present: Bits;
-  /** The elements in any read that completed before this one began. */
-  readonly seen: Bits;
 }
 
 /** Finds reads that lack elements acknowledged before they began. */
 export class StaleReads {
   readonly #elements: Elements;
-  readonly #lost: Bits;
+  readonly #isLost: (element: number) => boolean;
   readonly #worst = new Worst<StaleRead>(byStaleness);
 
-  constructor(elements: Elements, lost: Bits) {
+  constructor(elements: Elements, isLost: (element: number) => boolean) {
     this.#elements = elements;
-    this.#lost = lost;
+    this.#isLost = isLost;
   }
 
-  inspect({ read: { id, invokedAt }, present }: ScannedRead): void {
+  inspect({ read: { id, invokedAt }, lacking, has }: ScannedRead): void {
     const end = acknowledgedBefore(this.#elements, invokedAt);
-    let missing = 0;
-    let oldest: number | undefined;
-    for (let word = 0; word * 32 < end; word += 1) {
-      const absent = below(end, word) & ~wordOf(present, word);
-      if (absent === 0) continue;
-      missing += popcount(absent);
+    const missing = lacking?.filter((element) => element < end) ?? [];
+    if (lacking === undefined)
+      for (let element = 0; element < end; element += 1) if (!has(element)) missing.push(element);
+    if (missing.length === 0) return;
+    const oldest = missing
       // An element that is also missing at the end is data loss, not lag.
-      const late = absent & ~wordOf(this.#lost, word);
-      if (late !== 0) oldest ??= word * 32 + lowest(late);
-    }
-    if (missing === 0) return;
-    const stalenessMs =
-      oldest === undefined ? 0 : invokedAt - (this.#elements.acknowledgedAt[oldest] ?? 0);
-    this.#worst.offer({ read: id, missing, stalenessMs });
+      .filter((element) => !this.#isLost(element))
+      .reduce(
+        (at, element) => Math.min(at, this.#elements.acknowledgedAt[element] ?? at),
+        invokedAt,
+      );
+    this.#worst.offer({ read: id, missing: missing.length, stalenessMs: invokedAt - oldest });
   }
 
   result(): SetResult['staleReads'] {

@@ -1,4 +1,6 @@
+import type { Sequence } from '../../../core/sequence.ts';
 import type { Completion } from '../../../history/format/load-events.ts';
+import type { ElementRange } from '../../../history/set-reads.ts';
 import type { Counted } from '../examples.ts';
 
 /** One attempt to add an element. Times are ms on one monotonic clock. */
@@ -12,11 +14,13 @@ export interface Add {
   readonly outcome: Completion['type'] | 'open';
 }
 
-/** A successful read of the whole set during the run. */
+/** A successful read during the run. */
 export interface Read {
   readonly id: number;
   readonly invokedAt: number;
   readonly settledAt: number;
+  /** The parts of the set that it covers. Absent if it covers the whole set. */
+  readonly within?: readonly ElementRange[] | undefined;
   /** In any order. A duplicated element is listed twice. */
   readonly elements: ArrayLike<number>;
 }
@@ -31,8 +35,8 @@ export interface FinalRead {
 }
 
 export interface SetHistory {
-  readonly adds: readonly Add[];
-  readonly reads: readonly Read[];
+  readonly adds: Sequence<Add>;
+  readonly reads: Sequence<Read>;
   readonly finalReads: readonly FinalRead[];
 }
 
@@ -48,7 +52,7 @@ export interface Duplicate {
   readonly seen: ReadReference;
 }
 
-/** Consecutive reads, in order of invocation, that lacked an element which had been seen before. */
+/** Consecutive reads that covered an element and lacked it, although it had been seen before. */
 export interface Flicker {
   readonly value: number;
   /** The first completed read that contained it. */
@@ -61,7 +65,7 @@ export interface Flicker {
 
 export interface StaleRead {
   readonly read: number;
-  /** Elements it lacked that were acknowledged before it began. */
+  /** Elements that it covered and lacked, and that were acknowledged before it began. */
   readonly missing: number;
   /**
    * The time since the oldest missing element that is not lost was acknowledged. 0 if all are lost.

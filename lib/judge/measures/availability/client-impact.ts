@@ -1,16 +1,12 @@
 import { sum } from '../../../core/lists.ts';
+import { concatenated, numbersOf, type Sequence } from '../../../core/sequence.ts';
 import type { History } from '../../../history/events.ts';
 import type { WorkloadFacts } from '../../../history/format/header.ts';
 import type { OperationError } from '../../../history/format/values.ts';
 import { injectedFaults } from '../history/injections.ts';
-import {
-  loadPeriods,
-  type Probe,
-  probesAffectedAt,
-  probesDueIn,
-  probesOf,
-} from '../history/probes.ts';
-import { outageSpans } from '../recovery/outages.ts';
+import { memoizePerWorkload } from '../history/memoize.ts';
+import { firstDueFrom, firstUnsettledAt, type Probe, probesOf } from '../history/probes.ts';
+import { outagesOfWorkload } from '../recovery/outage-causes.ts';
 
 /** What the clients of a workload experienced in all outages since the first fault. */
 export interface ClientImpact {
@@ -40,14 +36,11 @@ export interface CountedError extends OperationError {
 }
 
 /** Undefined if every operation since the first fault was good. */
-export function clientImpactOf(
-  history: History,
-  workload: WorkloadFacts,
-): ClientImpact | undefined {
+export const clientImpactOf = memoizePerWorkload((history, workload): ClientImpact | undefined => {
   const outages = outagesOf(history, workload);
   if (outages.length === 0) return undefined;
   const { deadlineMs } = workload;
-  const all = outages.flatMap(({ probes }) => probes);
+  const all = concatenated(outages.map(({ probes }) => probes));
   const failed = all.filter(({ outcome }) => outcome !== 'ok');
   const unserved = (counts: (probe: Probe) => boolean): readonly number[] =>
     outages
@@ -71,7 +64,7 @@ export function clientImpactOf(
     unservedMs,
     unservedKind,
   };
-}
+});
 
 /** What clients experienced in the periods that make up a recovery time. */
 export interface PeriodImpact {
@@ -90,9 +83,11 @@ export function impactIn(
   const outages = periods.map(({ from, until }) => ({
     from,
     until,
-    probes: all.filter(({ due, settledAt }) => settledAt >= from && due <= until),
+    probes: all
+      .slice(firstUnsettledAt(all, from), firstDueFrom(all, until + 1))
+      .filter(({ due, settledAt }) => settledAt >= from && due <= until),
   }));
-  const bad = outages.flatMap(({ probes }) => probes.filter(({ good }) => !good));
+  const bad = concatenated(outages.map(({ probes }) => probes.filter(({ good }) => !good)));
   const unservedMs = (counts: (probe: Probe) => boolean): number =>
     sum(
       outages.flatMap((one) => unservedIn({ ...one, probes: one.probes.filter(counts) }, 0)),
@@ -112,26 +107,19 @@ interface Outage {
   readonly from: number;
   readonly until: number;
   /** In order of due time. */
-  readonly probes: readonly Probe[];
+  readonly probes: Sequence<Probe>;
 }
 
 function outagesOf(history: History, workload: WorkloadFacts): readonly Outage[] {
   const [first] = injectedFaults(history);
   if (first === undefined) return [];
-  // An operation that a truncated history leaves open within its deadline has not failed.
-  const decided = probesAffectedAt(probesOf(history, workload), first.from).filter(
-    ({ outcome, due }) => outcome !== 'open' || due + workload.deadlineMs < history.events.endMs,
-  );
-  return loadPeriods(history, workload.name).flatMap((period) => {
-    const probes = probesDueIn(decided, period);
-    return outageSpans(probes, history.header.stabilityMs).map(({ from, until }) => {
-      const start = Math.max(first.from, from.due);
-      return {
-        from: start,
-        until: Math.max(start, until?.settledAt ?? probes.at(-1)?.due ?? start),
-        probes: probes.slice(probes.indexOf(from), until && probes.indexOf(until)),
-      };
-    });
+  return outagesOfWorkload(history, workload).map(({ from, until, probes }) => {
+    const start = Math.max(first.from, from.due);
+    return {
+      from: start,
+      until: Math.max(start, until?.settledAt ?? probes.at(-1)?.due ?? start),
+      probes,
+    };
   });
 }
 
@@ -147,10 +135,12 @@ const IN_A_ROW = 3;
  * deadline, or for half the outage.
  */
 function unservedIn({ from, until, probes }: Outage, deadlineMs: number): readonly number[] {
-  const successes = probes
-    .flatMap(({ outcome, settledAt }) => (outcome === 'ok' && settledAt < until ? settledAt : []))
-    .sort((one, other) => one - other);
-  const bad = probes.filter(({ good }) => !good).map(({ due }) => Math.max(from, due));
+  const served = probes.filter(({ outcome, settledAt }) => outcome === 'ok' && settledAt < until);
+  const successes = numbersOf(served, ({ settledAt }) => settledAt).sort();
+  const bad = numbersOf(
+    probes.filter(({ good }) => !good),
+    ({ due }) => Math.max(from, due),
+  );
   const shortestMs = Math.min(deadlineMs, (until - from) / 2);
   let next = 0;
   return [...successes, until].flatMap((end) => {
@@ -161,8 +151,8 @@ function unservedIn({ from, until, probes }: Outage, deadlineMs: number): readon
   });
 }
 
-function errorsOf(failed: readonly Probe[]): ClientImpact['errors'] {
-  const errors = failed.flatMap(({ error }) => error ?? []);
+function errorsOf(failed: Sequence<Probe>): ClientImpact['errors'] {
+  const errors = Array.from(failed, ({ error }) => error).filter((error) => error !== undefined);
   return byFrequency(errors, 'code').flatMap((same) => {
     const messages = byFrequency(same, 'message');
     const example = messages[0]?.[0];

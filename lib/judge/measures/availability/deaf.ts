@@ -1,9 +1,10 @@
+import { countBefore, numbersOf, type Sequence } from '../../../core/sequence.ts';
 import type { History } from '../../../history/events.ts';
 import { finalPhaseIn } from '../../../history/events.ts';
 import type { Fact } from '../../../history/format/values.ts';
-import type { EventOf } from '../../../history/history.ts';
+import { type Poll, pollsBySystem, upTo } from '../../../history/polls.ts';
 import type { Finding, Measure } from '../../verdict/measure.ts';
-import { probesOf } from '../history/probes.ts';
+import { probesOnSystem } from '../history/probes.ts';
 
 /**
  * The longest tolerated time without knowing whether a server responds. A pinging client gets no
@@ -28,22 +29,25 @@ export const deaf: Measure = {
   meaning:
     'longest time for which a running server did not respond although its broker was healthy',
   of: (history) => {
-    const final = finalPhaseIn(history.events);
-    const polls = history.events
-      .recorded('observation')
-      .map(({ event, position }) => ({ ...event, position }))
-      .filter(({ t }) => t < (final?.t ?? Number.POSITIVE_INFINITY));
-    const servers = Map.groupBy(polls, ({ machine, system }) => `${system} ${machine}`);
-    return [...servers]
-      .toSorted(([one], [other]) => one.localeCompare(other))
-      .flatMap(([, own]) => {
-        const asked = own.find(({ answers }) => answers !== undefined);
-        return asked === undefined ? [] : [deafnessOf(own, { ...asked, history })];
+    const finalAt = finalPhaseIn(history.events)?.t ?? Number.POSITIVE_INFINITY;
+    return [...pollsBySystem(history.events)]
+      .flatMap(([system, { byMachine }]) =>
+        [...byMachine].map(([machine, polls]) => ({ system, machine, polls })),
+      )
+      .toSorted((one, other) =>
+        `${one.system} ${one.machine}`.localeCompare(`${other.system} ${other.machine}`),
+      )
+      .flatMap(({ polls, ...server }) => {
+        const own = polls.slice(
+          0,
+          countBefore(polls, ({ t }) => t < finalAt),
+        );
+        return own.some(({ answers }) => answers !== undefined)
+          ? deafnessOf(own, { ...server, history })
+          : [];
       });
   },
 };
-
-type Poll = EventOf<'observation'> & { readonly position: number };
 
 /** Consecutive polls with the same result. */
 interface Stretch {
@@ -57,7 +61,7 @@ interface Server {
   readonly history: History;
 }
 
-function deafnessOf(polls: readonly Poll[], { machine, system, history }: Server): Finding {
+function deafnessOf(polls: Sequence<Poll>, { machine, system, history }: Server): Finding {
   const subject = { system, machine };
   const isHealthy = brokerHealth(history, system, settingIn(polls, 'through'));
   if (isHealthy === undefined) {
@@ -100,15 +104,14 @@ function callsAnsweredBy(
   system: string,
   history: History,
 ): (from: number, until: number) => boolean {
-  const times = history.header.workloads
-    .filter((workload) => workload.system === system)
-    .flatMap((workload) => probesOf(history, workload))
-    .filter(({ outcome, answer }) => outcome === 'ok' && answer === machine)
-    .map(({ settledAt }) => settledAt);
-  return (from, until) => times.some((t) => t > from && t <= until);
+  const answered = probesOnSystem(history, system).filter(
+    ({ outcome, answer }) => outcome === 'ok' && answer === machine,
+  );
+  const times = numbersOf(answered, ({ settledAt }) => settledAt).sort();
+  return (from, until) => (times[countBefore(times, (t) => t <= from)] ?? Number.NaN) <= until;
 }
 
-function longest(polls: readonly Poll[], holds: (poll: Poll) => boolean): Stretch | undefined {
+function longest(polls: Sequence<Poll>, holds: (poll: Poll) => boolean): Stretch | undefined {
   let current: Stretch | undefined;
   let found: Stretch | undefined;
   for (const poll of polls) {
@@ -125,7 +128,7 @@ const lengthOf = (stretch: Stretch | undefined): number =>
  * A setting that the monitor records in its polls: the broker that it pings `through`, or the ping
  * interval.
  */
-const settingIn = (polls: readonly Poll[], word: 'through' | 'pingedEveryMs'): Fact | undefined =>
+const settingIn = (polls: Sequence<Poll>, word: 'through' | 'pingedEveryMs'): Fact | undefined =>
   polls.find(({ state }) => word in state)?.state[word];
 
 /**
@@ -148,12 +151,12 @@ function brokerHealth(
   if (others.size === 0) return undefined;
   return (t) =>
     [...others.values()].every(
-      (reports) => reports.findLast((event) => event.t <= t)?.full ?? false,
+      (reports) => reports[countBefore(reports, (event) => event.t <= t) - 1]?.full ?? false,
     );
 }
 
 /** Describes what made the server respond again: a restart, the healing of a fault, or neither. */
-function endOf({ until }: Stretch, polls: readonly Poll[], { events }: History): string {
+function endOf({ until }: Stretch, polls: Sequence<Poll>, { events }: History): string {
   const back = polls.find(({ t, answers }) => t > until.t && answers === true);
   if (back === undefined) return 'the server never responded again';
   const after = (t: number): boolean => t <= back.t && t > until.t - RECOVERY_AFTER_HEAL_MS;
@@ -169,10 +172,10 @@ function endOf({ until }: Stretch, polls: readonly Poll[], { events }: History):
  * Describes the server's state in the product's own service list during that time, if the monitor
  * reads such a list.
  */
-function listedAs({ from, until }: Stretch, polls: readonly Poll[]): string {
-  const reports = polls
-    .filter(({ t }) => t >= from.t && t <= until.t)
-    .flatMap(({ state: { listed } }) => listed ?? []);
+function listedAs({ from, until }: Stretch, polls: Sequence<Poll>): string {
+  const reports = [...upTo(polls, until.t).filter(({ t }) => t >= from.t)].flatMap(
+    ({ state: { listed } }) => listed ?? [],
+  );
   if (reports.length === 0) return '';
   const up = reports.filter((state) => state === 'up').length;
   return `; the service list reported "up" in ${up} of ${reports.length} polls`;

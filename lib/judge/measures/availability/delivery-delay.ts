@@ -1,4 +1,5 @@
 import { sum } from '../../../core/lists.ts';
+import { concatenated, memberOf } from '../../../core/sequence.ts';
 import type { History } from '../../../history/events.ts';
 import type { WorkloadFacts } from '../../../history/format/header.ts';
 import {
@@ -68,14 +69,14 @@ function delayOf(history: History, workload: WorkloadFacts): Finding {
   const subject = { workload: workload.name };
   const records = parseQueue(history, workload);
   if (typeof records === 'string') return unknownFor(workload, records);
-  const { sends, receives, deliveredAt, reads, missing } = records;
+  const { sends, receives, deliveriesOf, reads, missing } = records;
   if (wereBehindAtFirst(history, records))
     return unknownFor(
       workload,
       'its consumers did not keep up even before the faults; give it more `clients`',
     );
   const lastPoll = receives.reduce((last, { probe }) => Math.max(last, probe.settledAt), 0);
-  const queued = new Set(reads.flatMap(({ elements }) => elements));
+  const isQueued = memberOf(concatenated(reads.map(({ elements }) => elements)));
   const running = runningPeriods(history, workload.name);
   const pauses = consumerPauses(history, workload.name);
   /** No message can be delivered while its consumers are stopped. */
@@ -84,19 +85,23 @@ function delayOf(history: History, workload: WorkloadFacts): Finding {
       running,
       (one) => overlapMs(wait, one) - sum(pauses, (pause) => overlapMs(wait, one, pause)),
     );
-  const delays = sends.flatMap(({ outcome, value, settled, settledAt }) => {
-    const [position] = deliveredAt.get(value) ?? [];
+  const delays = sends
     // A lost message is not late.
-    const isLost = position === undefined && missing === undefined && !queued.has(value);
-    if (outcome !== 'ok' || isLost) return [];
-    const at = position === undefined ? lastPoll : (history.events.at(position)?.t ?? lastPoll);
-    return [{ ms: consumingMs({ from: settledAt, until: at }), settled, position, at }];
-  });
-  const [first] = delays;
+    .filter(
+      ({ outcome, value }) =>
+        outcome === 'ok' &&
+        (missing !== undefined || deliveriesOf(value).length > 0 || isQueued(value)),
+    )
+    .map(({ value, settled, settledAt }) => {
+      const { position, at = lastPoll } = deliveriesOf(value).at(0) ?? {};
+      return { ms: consumingMs({ from: settledAt, until: at }), settled, position, at };
+    });
+  const first = delays.at(0);
   if (first === undefined || receives.length === 0)
     return unknownFor(workload, 'no message was confirmed, or no client consumed');
-  const { ms, settled, position, at } = delays.reduce((one, other) =>
-    other.ms > one.ms ? other : one,
+  const { ms, settled, position, at } = delays.reduce(
+    (one, other) => (other.ms > one.ms ? other : one),
+    first,
   );
   const late = delays.filter((one) => one.ms > workload.deadlineMs).length;
   const base = {

@@ -1,4 +1,5 @@
 import { z } from 'zod';
+import type { Sequence } from '../../../core/sequence.ts';
 import { formatMs } from '../../../core/text/duration.ts';
 import type { History } from '../../../history/events.ts';
 import { isExcepted } from '../../../model/cluster/health-check.ts';
@@ -35,10 +36,10 @@ export const refusedTokens: Measure = {
   ],
 };
 
-function check(parsed: readonly ParsedOperation<z.infer<typeof showSchema>>[]): CheckResult {
-  const shown = parsed.flatMap(({ probe: { id }, operation: { answer } }) =>
-    answer === undefined ? [] : [{ ...answer, id }],
-  );
+function check(parsed: Sequence<ParsedOperation<z.infer<typeof showSchema>>>): CheckResult {
+  const shown = parsed
+    .map(({ probe: { id }, operation: { answer } }) => answer && { ...answer, id })
+    .filter((one) => one !== undefined);
   if (shown.length === 0) {
     return {
       status: 'unknown',
@@ -46,13 +47,16 @@ function check(parsed: readonly ParsedOperation<z.infer<typeof showSchema>>[]): 
     };
   }
   const refused = shown.filter((one) => one.refused);
-  const youngest = Math.min(...refused.map(({ ageMs }) => ageMs));
+  const youngest = refused.reduce(
+    (least, { ageMs }) => Math.min(least, ageMs),
+    Number.POSITIVE_INFINITY,
+  );
   const age =
     refused.length === 0 ? '' : `; the newest rejected token was ${formatMs(youngest)} old`;
   return {
     status: 'known',
     value: refused.length,
-    ids: refused.map(({ id }) => id),
+    ids: Array.from(refused, ({ id }) => id),
     note: `of ${shown.length} token validations${age}`,
   };
 }

@@ -1,6 +1,7 @@
 // The availability and the latency that clients see, and the scheduling delay that limits their
 // precision.
 
+import { concatenated } from '../../../core/sequence.ts';
 import { formatMs } from '../../../core/text/duration.ts';
 import type { History } from '../../../history/events.ts';
 import { summarizeLatency } from '../../statistics/latency-histogram.ts';
@@ -28,7 +29,7 @@ export const unavailability: Measure = {
           subject: { workload: workload.name },
           value: (100 * missed.length) / probes.length,
           resolution: 100 / probes.length,
-          evidence: missed.map(({ settled }) => settled),
+          evidence: Array.from(missed, ({ settled }) => settled),
           note: `${missed.length} of ${probes.length} operations failed or missed their deadline`,
         },
       ];
@@ -73,7 +74,7 @@ const latency = (when: string, meaning: string, spanOf: (history: History) => Sp
   },
 });
 
-function finding(workload: string, latenciesMs: readonly number[]): Finding {
+function finding(workload: string, latenciesMs: Iterable<number>): Finding {
   const base = { subject: { workload }, evidence: [] };
   const { latencies, count } = summarizeLatency(latenciesMs);
   if (latencies === undefined) {
@@ -131,11 +132,10 @@ export const operatorLateness: Measure = {
   kind: 'timing',
   meaning: 'longest delay of the harness itself in starting an operation that was due',
   of: (history): readonly Finding[] => {
-    const [first, ...others] = history.events.recorded('harness');
-    if (first === undefined) return [];
-    const latest = others.reduce(
-      (worst, one) => (one.event.latenessMaxMs > worst.event.latenessMaxMs ? one : worst),
-      first,
+    const samples = history.events.recorded('harness');
+    if (samples.length === 0) return [];
+    const latest = samples.reduce((worst, one) =>
+      one.event.latenessMaxMs > worst.event.latenessMaxMs ? one : worst,
     );
     return [
       {
@@ -152,7 +152,7 @@ export const operatorLateness: Measure = {
 
 /** Describes the typical start delay, over all workloads. */
 function describeTypicalDelay({ header, events }: History): string {
-  const operations = header.workloads.values().flatMap(({ name }) => events.operations(name));
+  const operations = concatenated(header.workloads.map(({ name }) => events.operations(name)));
   const { latencies, count } = summarizeLatency(
     operations.map(({ invokedAt, due }) => invokedAt - due),
   );

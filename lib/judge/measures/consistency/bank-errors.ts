@@ -46,11 +46,13 @@ export const bankErrors: Measure = {
       const reads = [...atEnd.beforeRebuild, ...atEnd.reads];
       const { findings, explanation } = checkBank({
         ...settings,
-        reads: parsed.flatMap(({ probe: { id, settledAt, outcome }, operation }) =>
-          operation.f === 'read' && outcome === 'ok'
-            ? [{ id, settledAt, balances: operation.answer?.map((held) => held ?? Number.NaN) }]
-            : [],
-        ),
+        reads: Iterator.from(parsed)
+          .flatMap(({ probe: { id, settledAt, outcome }, operation }) =>
+            operation.f === 'read' && outcome === 'ok'
+              ? [{ id, settledAt, balances: operation.answer?.map((held) => held ?? Number.NaN) }]
+              : [],
+          )
+          .toArray(),
         // Negative ids cannot collide with the ids of operations.
         finalReads: reads.map(({ machine, elements, at: readAt }, index) => ({
           id: -1 - index,

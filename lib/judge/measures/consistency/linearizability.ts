@@ -36,7 +36,7 @@ export const linearizability: Measure = {
   meaning: 'registers (keys) whose history is not linearizable',
   of: (history) =>
     checkDataModel(history, 'register', registerSchema, (parsed) => {
-      const operations = parsed.map(operationOf);
+      const operations = Array.from(parsed, operationOf);
       const { keys, undecided } = checkRegister(operations, { caps: CAPS, clock: monotonicClock });
       const ids = keys.flatMap(({ stuck, concurrent }) => [stuck, ...concurrent]);
       const note = keys.map(({ explanation }) => explanation).join(' ');

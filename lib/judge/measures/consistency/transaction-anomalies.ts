@@ -34,7 +34,7 @@ export const transactionAnomalies: Measure = {
   of: (history) =>
     checkDataModel(history, 'list-append', listAppendSchema, (parsed, { settings = {} }) => {
       const level = levelSchema.parse(settings['isolation']);
-      const { anomalies, counts } = checkListAppend(parsed.map(transactionOf), { level });
+      const { anomalies, counts } = checkListAppend(Array.from(parsed, transactionOf), { level });
       const violations = anomalies.filter(({ violation }) => violation);
       const types = new Set(violations.map(({ type }) => type));
       return {

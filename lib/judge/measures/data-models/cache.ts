@@ -1,4 +1,11 @@
 import { z } from 'zod';
+import {
+  countBefore,
+  groupedBy,
+  indexedBy,
+  type Sequence,
+  sortedBy,
+} from '../../../core/sequence.ts';
 import type { History } from '../../../history/events.ts';
 import type { WorkloadFacts } from '../../../history/format/header.ts';
 import {
@@ -42,15 +49,16 @@ interface Fetch {
 interface Store {
   readonly f: CacheOperation['f'];
   readonly key: number;
+  readonly version: number;
   readonly begunAt: number;
   /** Infinity if it was never acknowledged. */
   readonly storedAt: number;
 }
 
 interface Records {
-  readonly fetches: readonly Fetch[];
-  /** Keyed by the version that each one created. */
-  readonly stores: ReadonlyMap<number, Store>;
+  readonly fetches: Sequence<Fetch>;
+  /** The operation that created a version. */
+  readonly storeOf: (version: number) => Store | undefined;
   readonly updates: ReadonlyMap<number, Latest>;
   /** When the first version of an entry was acknowledged. */
   readonly firstStored: ReadonlyMap<number, number>;
@@ -77,75 +85,82 @@ function open(history: History, workload: WorkloadFacts): Records | string {
   if (typeof parsed === 'string') return parsed;
   const silent = findMissingResult(parsed.filter(({ operation }) => operation.f === 'fetch'));
   if (silent !== undefined) return silent;
-  const stores = new Map(parsed.flatMap(storeIn));
-  const acknowledged = [...stores.values()].filter(({ storedAt }) => storedAt < Infinity);
-  const ofEach = Map.groupBy(acknowledged, ({ key }) => key);
-  return {
-    fetches: parsed.flatMap(fetchIn),
-    stores,
-    updates: new Map([...ofEach].map(([key, own]) => [key, latestOf(own)])),
-    firstStored: new Map(
-      [...ofEach].map(([key, own]) => [key, Math.min(...own.map(({ storedAt }) => storedAt))]),
+  const stores = parsed.map(storeIn).filter((one) => one !== undefined);
+  const acknowledged = stores.filter(({ storedAt }) => storedAt < Infinity);
+  const ofEach = [
+    ...groupedBy(
+      sortedBy(acknowledged, ({ storedAt }) => storedAt),
+      ({ key }) => key,
     ),
+  ];
+  const storesOf = indexedBy(stores, ({ version }) => version);
+  return {
+    fetches: parsed.map(fetchIn).filter((one) => one !== undefined),
+    storeOf: (version) => storesOf(version).at(-1),
+    updates: new Map(ofEach.map(([key, own]) => [key, latestOf(own)])),
+    firstStored: new Map(ofEach.map(([key, own]) => [key, own.at(0)?.storedAt ?? Infinity])),
   };
 }
 
 function storeIn({
   probe,
   operation: { f, value, answer },
-}: ParsedOperation<CacheOperation>): readonly (readonly [number, Store])[] {
+}: ParsedOperation<CacheOperation>): Store | undefined {
   const outcome = outcomeOf(probe);
   const [key, version] = value;
-  if (outcome === 'fail' || (f === 'fetch' && outcome === 'ok' && !answer?.stored)) return [];
+  if (outcome === 'fail' || (f === 'fetch' && outcome === 'ok' && !answer?.stored))
+    return undefined;
   const storedAt = outcome === 'ok' ? probe.settledAt : Number.POSITIVE_INFINITY;
-  return [[version, { f, key, begunAt: probe.invokedAt, storedAt }]];
+  return { f, key, version, begunAt: probe.invokedAt, storedAt };
 }
 
-function fetchIn({ probe, operation }: ParsedOperation<CacheOperation>): readonly Fetch[] {
+function fetchIn({ probe, operation }: ParsedOperation<CacheOperation>): Fetch | undefined {
   if (operation.f !== 'fetch' || probe.outcome !== 'ok' || operation.answer === undefined)
-    return [];
+    return undefined;
   const { id, invokedAt: askedAt, settled: position } = probe;
-  return [{ id, key: operation.value[0], found: operation.answer.found, askedAt, position }];
+  return { id, key: operation.value[0], found: operation.answer.found, askedAt, position };
 }
 
-function latestOf(stores: readonly Store[]): Latest {
+/** @param stores in acknowledgement order */
+function latestOf(stores: Sequence<Store>): Latest {
   let begunAt = Number.NEGATIVE_INFINITY;
-  return stores
-    .filter(({ f }) => f === 'update')
-    .toSorted((one, other) => one.storedAt - other.storedAt)
-    .map((update) => {
+  return Array.from(
+    stores.filter(({ f }) => f === 'update'),
+    (update) => {
       begunAt = Math.max(begunAt, update.begunAt);
       return { storedAt: update.storedAt, begunAt };
-    });
+    },
+  );
 }
 
 /**
  * A fetch is stale if its entry was stored before the start of an update that was acknowledged
  * before the fetch began.
  */
-function staleOf({ fetches, stores, updates }: Records): Count {
+function staleOf({ fetches, storeOf, updates }: Records): Count {
   const stale = fetches.filter(({ key, found, askedAt }) => {
-    const made = found === null ? undefined : stores.get(found);
+    const made = found === null ? undefined : storeOf(found);
     if (made === undefined || made.key !== key) return false;
-    const before = updates.get(key)?.findLast(({ storedAt }) => storedAt < askedAt);
+    const own = updates.get(key) ?? [];
+    const before = own[countBefore(own, ({ storedAt }) => storedAt < askedAt) - 1];
     return before !== undefined && made.storedAt < before.begunAt;
   });
   return judged(fetches, stale, 'returned an outdated entry');
 }
 
-function phantomsOf({ fetches, stores }: Records): Count {
+function phantomsOf({ fetches, storeOf }: Records): Count {
   const phantoms = fetches.filter(
-    ({ key, found }) => found !== null && stores.get(found)?.key !== key,
+    ({ key, found }) => found !== null && storeOf(found)?.key !== key,
   );
   return judged(fetches, phantoms, 'returned a value that was never stored under that key');
 }
 
 /** Only cache hits are evidence about stale and phantom entries. Misses are not. */
-function judged(fetches: readonly Fetch[], bad: readonly Fetch[], text: string): Count {
+function judged(fetches: Sequence<Fetch>, bad: Sequence<Fetch>, text: string): Count {
   const hits = fetches.filter(({ found }) => found !== null).length;
   return {
     value: bad.length,
-    evidence: bad.map(({ position }) => position),
+    evidence: Array.from(bad, ({ position }) => position),
     note: [
       `of ${hits} cache hits, ${bad.length} ${text}`,
       ...bad.slice(0, 3).map(({ id, key, found }) => `#${id} found ${found} in entry ${key}`),
@@ -163,7 +178,7 @@ function missedOf({ fetches, firstStored }: Records): Count {
   const hits = due.length - missed.length;
   return {
     value: missed.length,
-    evidence: missed.map(({ position }) => position),
+    evidence: Array.from(missed, ({ position }) => position),
     note: `${hits} of ${due.length} fetches found a previously stored entry`,
     missing: due.length === 0 ? 'no entry was fetched after it had been stored' : undefined,
   };

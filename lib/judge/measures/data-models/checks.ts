@@ -1,3 +1,4 @@
+import type { Sequence } from '../../../core/sequence.ts';
 import type { History } from '../../../history/events.ts';
 import type { WorkloadFacts } from '../../../history/format/header.ts';
 import { memoizePerWorkload } from '../history/memoize.ts';
@@ -37,7 +38,7 @@ export interface Count {
   /** Why it violates no obligation, whatever its value. */
   readonly harmless?: string;
   /** For `lost`: the lost acknowledged writes, from which the RPO is computed. */
-  readonly gone?: readonly Probe[];
+  readonly gone?: Sequence<Probe>;
   /** For `lost`: how many of them some node still had when it was last read. */
   readonly surviving?: number;
   /** For `lost`: how many could have been lost. */

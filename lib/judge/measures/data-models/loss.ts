@@ -1,3 +1,4 @@
+import { type Sequence, sortedBy } from '../../../core/sequence.ts';
 import { formatMs } from '../../../core/text/duration.ts';
 import type { History } from '../../../history/events.ts';
 import type { FinalRead } from '../history/final-reads.ts';
@@ -19,9 +20,10 @@ export interface Place {
  * Counts the acknowledged writes that at least one place lacks. The note names the places and the
  * shape of the loss.
  */
-export function lossAmong(acknowledged: readonly Probe[], places: readonly Place[]): Count {
-  const writes = acknowledged.toSorted((one, other) => one.settledAt - other.settledAt);
-  const lost = writes.filter((write) => places.some((place) => place.lacks(write)));
+export function lossAmong(acknowledged: Sequence<Probe>, places: readonly Place[]): Count {
+  const writes = sortedBy(acknowledged, ({ settledAt }) => settledAt);
+  const isLost = (write: Probe): boolean => places.some((place) => place.lacks(write));
+  const lost = writes.filter(isLost);
   const everywhere = lost.filter((write) => places.every((place) => place.lacks(write)));
   const perPlace = places
     .map((place) => ({ place, count: lost.filter((write) => place.lacks(write)).length }))
@@ -39,7 +41,9 @@ export function lossAmong(acknowledged: readonly Probe[], places: readonly Place
     ],
     note: [
       `of ${writes.length} acknowledged`,
-      ...(lost.length === 0 ? [] : [where, `the loss covers ${shapeOf(lost, writes)}`]),
+      ...(lost.length === 0
+        ? []
+        : [where, `the loss covers ${shapeOf(lost.length, writes.map(isLost))}`]),
     ].join('; '),
     total: writes.length,
     gone: lost,
@@ -55,20 +59,17 @@ export const isInLastPass = (
 ): boolean => pass === 'restarted' || all.every((one) => one.pass === pass);
 
 /** Why no write could have been lost, given the writes that the workload attempted. */
-export const whyNeverLost = (tried: readonly unknown[]): string | undefined =>
+export const whyNeverLost = (tried: Sequence<unknown>): string | undefined =>
   tried.length === 0 ? 'the workload writes nothing' : undefined;
 
 /**
  * Describes which writes were lost, in acknowledgement order. It distinguishes a lost tail from
  * gaps.
  */
-function shapeOf(lost: readonly Probe[], acknowledged: readonly Probe[]): string {
-  const gone = new Set(lost);
-  const isGone = (write: Probe) => gone.has(write);
-  const first = acknowledged.findIndex(isGone);
-  const last = acknowledged.findLastIndex(isGone);
-  const shape = lossShape({ count: lost.length, first, last }, acknowledged.length);
-  return shape === 'middle' && lost.length === 1
+function shapeOf(count: number, areLost: Sequence<boolean>): string {
+  const [first, last] = [areLost.findIndex(Boolean), areLost.findLastIndex(Boolean)];
+  const shape = lossShape({ count, first, last }, areLost.length);
+  return shape === 'middle' && count === 1
     ? 'one write in the middle of the run'
     : shapeLabels[shape];
 }

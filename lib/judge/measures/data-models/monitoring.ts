@@ -34,7 +34,7 @@ const opener =
   (history: History, workload: WorkloadFacts): Records<Element> | string => {
     const parsed = parseOperations(history, workload, operationSchema);
     if (typeof parsed === 'string') return parsed;
-    const exposed = parsed
+    const exposed = [...parsed]
       .filter(({ operation }) => operation.answer !== undefined)
       .map(({ probe }) => ({ ...probe, settledAt: probe.invokedAt }));
     return { ...finalReads(history, workload, isElement), exposed };

@@ -287,15 +287,15 @@ interface ObjectsRecords extends FinalReads<Element> {
 function parseObjects(
   history: History,
   workload: WorkloadFacts,
-  schema: z.ZodType<Operation> = objectsSchema,
+  schema: z.ZodType<Operation, Operation> = objectsSchema,
 ): ObjectsRecords | string {
   const parsed = parseOperations(history, workload, schema);
   if (typeof parsed === 'string') return parsed;
   const silent = findMissingResult(parsed.filter(({ operation: { f } }) => f === 'read'));
   if (silent !== undefined) return silent;
   const finals = finalReads(history, workload, isElement);
-  const writes = parsed.flatMap(writeIn);
-  const reads = parsed.flatMap(readIn);
+  const writes = Iterator.from(parsed).flatMap(writeIn).toArray();
+  const reads = Iterator.from(parsed).flatMap(readIn).toArray();
   const names = new Set(writes.map((write) => write.name));
   const finalObjects = finals.reads.flatMap((read) => objectsIn(read, names));
   return {

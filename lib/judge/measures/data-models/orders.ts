@@ -51,7 +51,7 @@ function open(history: History, workload: WorkloadFacts): Records | string {
   return {
     ...finalReads(history, workload, isListed),
     lastPass: passesOf(history.header).at(-1),
-    orders: parsed.map(({ probe, operation: { value: number, answer } }) => ({
+    orders: Array.from(parsed, ({ probe, operation: { value: number, answer } }) => ({
       ...probe,
       number,
       acceptedAt: answer && probe.invokedAt + answer.acceptedAfterMs,

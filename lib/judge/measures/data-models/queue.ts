@@ -1,6 +1,11 @@
 import { z } from 'zod';
-import type { History } from '../../../history/events.ts';
-import type { WorkloadFacts } from '../../../history/format/header.ts';
+import {
+  concatenated,
+  indexedBy,
+  memberOf,
+  type Sequence,
+  sortedBy,
+} from '../../../core/sequence.ts';
 import { checkQueue, type Delivery, type QueueResult } from '../../checkers/queue.ts';
 import {
   type FinalRead,
@@ -9,6 +14,7 @@ import {
   isNumber,
   passesOf,
 } from '../history/final-reads.ts';
+import { memoizePerWorkload } from '../history/memoize.ts';
 import {
   findMissingResult,
   outcomeOf,
@@ -25,7 +31,7 @@ import { lossAmong, type Place, whyNeverLost } from './loss.ts';
  */
 export const queue = defineChecks<QueueRecords>({
   dataModel: 'queue',
-  open: parseQueue,
+  open: (history, workload) => parseQueue(history, workload),
   answers: {
     lost: lostOf,
     phantoms: phantomsOf,
@@ -40,12 +46,12 @@ function lostOf(records: QueueRecords): Count {
   const taken = deliveries.filter(({ outcome }) => outcome !== 'fail').map(({ value }) => value);
   // Incomplete passes are skipped, because the message may be on a machine that was not read.
   const places = whole.map((pass) => {
-    const there = new Set<unknown>([...taken, ...leftIn(records, [pass])]);
+    const isThere = memberOf(concatenated([taken, leftIn(records, [pass])]));
     return {
       pass,
       name: `the queue (${pass})`,
       evidence: reads.filter((read) => read.pass === pass).map(({ evidence }) => evidence),
-      lacks: ({ value }: Probe) => !there.has(value),
+      lacks: ({ value }: Probe) => !isThere(value),
     };
   });
   const confirmed = sends.filter(({ outcome }) => outcome === 'ok');
@@ -76,13 +82,15 @@ function uncertainties({ result, receives }: QueueRecords): readonly string[] {
 }
 
 function phantomsOf(records: QueueRecords): Count {
-  const { reads, deliveredAt, missing, result } = records;
-  const { count, examples } = check(records, leftIn(records, ['live', 'restarted'])).unexpected;
+  const { reads, deliveriesOf, missing, result } = records;
+  const left = leftIn(records, ['live', 'restarted']);
+  const isChecked = left.every(memberOf(leftIn(records, records.drains)));
+  const { count, examples } = (isChecked ? result : check(records, left)).unexpected;
   const found = new Set(examples.map(({ value }) => value));
   return {
     value: count,
     evidence: [
-      ...[...found].flatMap((value) => deliveredAt.get(value) ?? []),
+      ...[...found].flatMap((value) => positionsOf(deliveriesOf(value))),
       ...reads
         .filter(({ elements }) => elements.some((element) => found.has(element)))
         .map(({ evidence }) => evidence),
@@ -98,14 +106,14 @@ function phantomsOf(records: QueueRecords): Count {
   };
 }
 
-function duplicatesOf({ result, reads, drains, deliveredAt, missing }: QueueRecords): Count {
+function duplicatesOf({ result, reads, drains, deliveriesOf, missing }: QueueRecords): Count {
   const { count, examples } = result.duplicated;
   const drained = new Set(examples.filter((one) => one.drained > 0).map(({ value }) => value));
   const redelivered = `redelivered (allowed): ${result.redelivered.count}`;
   return {
     value: count,
     evidence: [
-      ...examples.flatMap(({ value }) => deliveredAt.get(value) ?? []),
+      ...examples.flatMap(({ value }) => positionsOf(deliveriesOf(value))),
       ...reads
         .filter(({ pass }) => drains.includes(pass))
         .filter(({ elements }) => elements.some((element) => drained.has(element)))
@@ -120,12 +128,12 @@ function duplicatesOf({ result, reads, drains, deliveredAt, missing }: QueueReco
 }
 
 /** Needs only deliveries, not final reads. */
-function outOfOrderOf({ result, deliveries, deliveredAt }: QueueRecords): Count {
+function outOfOrderOf({ result, deliveries, deliveriesOf }: QueueRecords): Count {
   const { count, examples } = result.orderViolations;
   return {
     value: count,
     evidence: examples.flatMap(({ earlier, later }) =>
-      [later, earlier].flatMap(({ value }) => deliveredAt.get(value)?.slice(0, 1) ?? []),
+      [later, earlier].flatMap(({ value }) => positionsOf(deliveriesOf(value).slice(0, 1))),
     ),
     note: [
       `of ${deliveries.length} deliveries`,
@@ -149,34 +157,34 @@ export const queueSchema = z.discriminatedUnion('f', [
 ]);
 
 export interface QueueRecords extends FinalReads<number> {
-  readonly sends: readonly Sent[];
-  readonly receives: readonly Received[];
-  readonly deliveries: readonly Delivery[];
+  readonly sends: Sequence<Sent>;
+  readonly receives: Sequence<Received>;
+  readonly deliveries: readonly Delivered[];
   /** The checker's result, including the messages that the last pass drained. */
   readonly result: QueueResult;
   /** That last pass. */
   readonly drains: readonly FinalRead['pass'][];
-  /** For each message, the history positions of the responses that delivered it, earliest first. */
-  readonly deliveredAt: ReadonlyMap<number, readonly number[]>;
+  /** The deliveries of a message, earliest first. */
+  readonly deliveriesOf: (value: number) => Sequence<Delivered>;
 }
 
+/** A delivery, with the position of its response in the history. */
+type Delivered = Delivery & { readonly position: number };
 type Sent = Probe & { readonly value: number };
 type Received = ParsedOperation<Extract<z.infer<typeof queueSchema>, { readonly f: 'receive' }>>;
 
 /** Parses the history of a queue. */
-export function parseQueue(history: History, workload: WorkloadFacts): QueueRecords | string {
+export const parseQueue = memoizePerWorkload((history, workload): QueueRecords | string => {
   const parsed = parseOperations(history, workload, queueSchema);
   if (typeof parsed === 'string') return parsed;
-  const sends = parsed.flatMap(({ probe, operation }) =>
-    operation.f === 'send' ? [{ ...probe, value: operation.value }] : [],
-  );
-  const receives = parsed.flatMap(({ probe, operation }) =>
-    operation.f === 'receive' ? [{ probe, operation }] : [],
-  );
+  const sends = parsed
+    .map(({ probe }) => probe)
+    .filter((probe): probe is Sent => probe.f === 'send');
+  const receives = parsed.filter((one): one is Received => one.operation.f === 'receive');
   const silent = findMissingResult(receives);
   if (silent !== undefined) return silent;
   const reads = finalReads(history, workload, isNumber);
-  const deliveries = receives.flatMap(deliveriesIn);
+  const deliveries = Iterator.from(receives).flatMap(deliveriesIn).toArray();
   const drains = passesOf(history.header).slice(-1);
   return {
     ...reads,
@@ -185,36 +193,44 @@ export function parseQueue(history: History, workload: WorkloadFacts): QueueReco
     deliveries,
     result: check({ sends, deliveries }, leftIn(reads, drains)),
     drains,
-    deliveredAt: positionsOf(receives),
+    deliveriesOf: indexedBy(
+      sortedBy(deliveries, ({ at }) => at),
+      ({ value }) => value,
+    ),
   };
-}
+});
 
-function deliveriesIn({ probe, operation: { answer = [] } }: Received): readonly Delivery[] {
-  const { clientIndex: consumer, settledAt: at } = probe;
+function deliveriesIn({ probe, operation: { answer = [] } }: Received): readonly Delivered[] {
+  const { clientIndex: consumer, settledAt: at, settled: position } = probe;
   const outcome = outcomeOf(probe);
-  return answer.map((delivery, place) => ({ ...delivery, consumer, at, place, outcome }));
+  return answer.map(({ value, redelivered }, place) => ({
+    value,
+    redelivered,
+    consumer,
+    at,
+    place,
+    outcome,
+    position,
+  }));
 }
 
-function positionsOf(receives: readonly Received[]): QueueRecords['deliveredAt'] {
-  const inOrder = receives.toSorted(
-    ({ probe: one }, { probe: other }) => one.settledAt - other.settledAt,
-  );
-  const all = inOrder.flatMap(({ probe: { settled }, operation: { answer = [] } }) =>
-    answer.map(({ value }) => ({ value, settled })),
-  );
-  const grouped = Map.groupBy(all, ({ value }) => value);
-  return new Map(
-    [...grouped].map(([value, group]) => [value, group.map(({ settled }) => settled)]),
-  );
-}
+const positionsOf = (deliveries: Sequence<Delivered>): readonly number[] =>
+  Array.from(deliveries, ({ position }) => position);
 
 /** Checks the sent messages against the delivered and the remaining ones. */
 function check(
   { sends, deliveries }: Pick<QueueRecords, 'sends' | 'deliveries'>,
-  drained: readonly number[],
+  drained: Sequence<number>,
 ): QueueResult {
   return checkQueue({
-    sends: sends.map((send) => ({ ...send, producer: send.clientIndex })),
+    sends: sends.map(({ id, clientIndex: producer, value, invokedAt, settledAt, outcome }) => ({
+      id,
+      producer,
+      value,
+      invokedAt,
+      settledAt,
+      outcome,
+    })),
     deliveries,
     drained,
   });
@@ -224,6 +240,8 @@ function check(
 function leftIn(
   { reads }: Pick<QueueRecords, 'reads'>,
   passes: readonly FinalRead['pass'][],
-): readonly number[] {
-  return reads.filter(({ pass }) => passes.includes(pass)).flatMap(({ elements }) => elements);
+): Sequence<number> {
+  return concatenated(
+    reads.filter(({ pass }) => passes.includes(pass)).map(({ elements }) => elements),
+  );
 }

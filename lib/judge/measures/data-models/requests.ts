@@ -1,8 +1,10 @@
 import { z } from 'zod';
+import { groupedBy, type Sequence } from '../../../core/sequence.ts';
 import type { History } from '../../../history/events.ts';
 import type { WorkloadFacts } from '../../../history/format/header.ts';
 import { checkRequests, type Request, type RequestsResult } from '../../checkers/requests.ts';
 import { type ParsedOperation, parseOperations } from '../history/parse-operations.ts';
+import { type Probe, positionsOf } from '../history/probes.ts';
 import { type Count, defineChecks } from './checks.ts';
 
 /**
@@ -25,12 +27,11 @@ export const requestsSchema = z.object({
 });
 
 interface Records {
-  readonly requests: readonly Request[];
+  readonly requests: Sequence<Request>;
   readonly result: RequestsResult;
   /** The machines of the system, if the history names them. */
   readonly backends: readonly string[] | undefined;
-  /** The position in the history of each request, by id. */
-  readonly positions: ReadonlyMap<number, number>;
+  readonly probes: Sequence<Probe>;
 }
 
 /** The checks for requests. Requests store nothing, so there is no final read. */
@@ -48,7 +49,7 @@ function open(history: History, workload: WorkloadFacts): Records | string {
     requests: all,
     backends: workload.machines,
     result: checkRequests({ requests: all }),
-    positions: new Map(parsed.map(({ probe: { id, settled } }) => [id, settled])),
+    probes: parsed.map(({ probe }) => probe),
   };
 }
 
@@ -61,21 +62,24 @@ function requestOf({ probe, operation }: ParsedOperation<z.infer<typeof requests
     due,
     settledAt,
     outcome,
-    ...(backend === null ? {} : { backend }),
-    ...(status === null ? {} : { status }),
-    ...(expected === undefined ? {} : { expectedBackends: expected }),
+    backend: backend ?? undefined,
+    status: status ?? undefined,
+    expectedBackends: expected,
   };
 }
 
-function failedOf({ requests: all, result, positions }: Records): Count {
+function failedOf({ requests: all, result, probes }: Records): Count {
   const failed = all.filter(({ outcome }) => outcome === 'fail');
-  const statuses = Map.groupBy(failed, ({ status }) => status);
+  const statuses = groupedBy(failed, ({ status }) => status);
   const parts = [...statuses]
     .toSorted(([one = 0], [other = 0]) => one - other)
     .map(([status, { length }]) => `${status ?? 'without a status'}: ${length}`);
   return {
     value: failed.length,
-    evidence: failed.flatMap(({ id }) => positions.get(id) ?? []),
+    evidence: Array.from(
+      probes.filter(({ outcome }) => outcome === 'fail'),
+      ({ settled }) => settled,
+    ),
     note: [
       `of ${all.length} requests`,
       ...parts,
@@ -85,14 +89,17 @@ function failedOf({ requests: all, result, positions }: Records): Count {
   };
 }
 
-function misroutedOf({ requests: all, backends, result, positions }: Records): Count {
+function misroutedOf({ requests: all, backends, result, probes }: Records): Count {
   const { count, examples } = result.misrouted;
   const judged = all.filter(
     (one) => one.backend !== undefined && one.expectedBackends !== undefined,
   );
   return {
     value: count,
-    evidence: examples.flatMap(({ id }) => positions.get(id) ?? []),
+    evidence: positionsOf(
+      examples.map(({ id }) => id),
+      probes,
+    ),
     note: [
       ...examples
         .slice(0, 3)

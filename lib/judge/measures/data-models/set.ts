@@ -1,35 +1,35 @@
 import { z } from 'zod';
+import { concatenated, groupedBy, memberOf, type Sequence } from '../../../core/sequence.ts';
 import { formatMs } from '../../../core/text/duration.ts';
 import { shortList } from '../../../core/text/wording.ts';
 import type { History } from '../../../history/events.ts';
 import type { WorkloadFacts } from '../../../history/format/header.ts';
+import { elementsIn, type StoredSetRead, setReadSchema } from '../../../history/set-reads.ts';
 import { checkSet } from '../../checkers/set/check.ts';
 import type { ReadReference, SetResult } from '../../checkers/set/types.ts';
 import {
-  differing,
   type FinalRead,
   type FinalReads,
   finalReads,
+  heldIn,
   isNumber,
   placeBeforeRebuild,
   placeOf,
   whyNeverDiffering,
 } from '../history/final-reads.ts';
 import { parseOperations } from '../history/parse-operations.ts';
-import type { Probe } from '../history/probes.ts';
+import { type Probe, positionsOf } from '../history/probes.ts';
 import { type Count, defineChecks } from './checks.ts';
 import { isInLastPass, lossAmong, type Place, whyNeverLost } from './loss.ts';
 
-/** The data model `set`: `add` adds a number, and `read` returns all numbers. */
+/** The data model `set`: `add` adds a number, and `read` returns all numbers, or those in some ranges. */
 export const setSchema = z.discriminatedUnion('f', [
   z.object({ f: z.literal('add'), value: z.number() }),
   z.object({ f: z.literal('read'), value: z.null() }),
 ]);
 
-const elementsSchema = z.array(z.number());
-
 interface Records extends SetRecords {
-  readonly adds: readonly Added[];
+  readonly adds: Sequence<Added>;
   readonly finals: readonly FinalRead<number>[];
   readonly rebuilt: readonly RebuiltNode[];
 }
@@ -54,14 +54,23 @@ function open(history: History, workload: WorkloadFacts): Records | string {
   const atEnd = finalReads(history, workload, isNumber);
   const { missing } = atEnd;
   const finals = atEnd.reads.map((read) => withOtherShards(read, atEnd.reads));
-  const adds = parsed.flatMap(({ probe, operation }) =>
-    operation.f === 'add' ? [{ ...probe, value: operation.value }] : [],
-  );
-  const answered = parsed.filter(({ probe: { f, outcome } }) => f === 'read' && outcome === 'ok');
-  const reads = answered.flatMap(({ probe }) => {
-    const elements = elementsSchema.safeParse(probe.answer);
-    return elements.success ? [{ ...probe, elements: elements.data }] : [];
-  });
+  const probes = parsed.map(({ probe }) => probe);
+  const adds = probes.filter((probe): probe is Added => probe.f === 'add');
+  const answered = probes.filter(({ f, outcome }) => f === 'read' && outcome === 'ok');
+  const reads = answered
+    .filter(
+      (probe): probe is Probe & { answer: StoredSetRead } =>
+        setReadSchema.safeParse(probe.answer).success,
+    )
+    .map(({ id, invokedAt, settledAt, answer }) => ({
+      id,
+      invokedAt,
+      settledAt,
+      within: Array.isArray(answer) ? undefined : answer.within,
+      get elements() {
+        return elementsIn(answer);
+      },
+    }));
   return {
     adds,
     finals,
@@ -70,7 +79,7 @@ function open(history: History, workload: WorkloadFacts): Records | string {
     reads: reads.length,
     malformed: answered.length - reads.length,
     result: checkSet({ adds, reads, finalReads: finals }),
-    positions: new Map(parsed.map(({ probe: { id, settled } }) => [id, settled])),
+    probes,
   };
 }
 
@@ -84,9 +93,13 @@ function withOtherShards(
 ): FinalRead<number> {
   if (read.shard === undefined) return read;
   const parts = all.filter(({ pass, shard }) => pass === read.pass && shard !== undefined);
-  const unionOf = (some: typeof all) => new Set(some.flatMap(({ elements }) => elements));
-  const own = unionOf(parts.filter(({ shard }) => shard === read.shard));
-  return { ...read, elements: [...read.elements, ...unionOf(parts).difference(own)] };
+  const own = parts.filter(({ shard }) => shard === read.shard).map(heldIn);
+  const others = parts.filter(({ shard }) => shard !== read.shard);
+  const foreign = others.flatMap(({ elements }, place) => {
+    const known = [...own, ...others.slice(0, place).map(heldIn)];
+    return [...new Set(elements.filter((element) => !known.some((has) => has(element))))];
+  });
+  return { ...read, elements: read.elements.concat(foreign) };
 }
 
 function lostOf({ adds, finals, rebuilt, missing }: Records): Count {
@@ -109,34 +122,33 @@ const placeOfRebuilt = ({ place, read, lacking }: RebuiltNode): Place => ({
 });
 
 function placeIn(read: FinalRead<number>, all: readonly FinalRead<number>[]): Place {
-  const held = new Set<unknown>(read.elements);
+  const isHeld = heldIn(read);
   return {
     name: placeOf(read),
     isLastCopy: isInLastPass(read, all),
     evidence: [read.evidence],
-    lacks: ({ value }) => !held.has(value),
+    lacks: ({ value }) => !isHeld(value),
   };
 }
 
 function phantomsOf({ adds, finals, rebuilt, missing }: Records): Count {
-  const possible = new Set(
+  const isPossible = memberOf(
     adds.filter(({ outcome }) => outcome !== 'fail').map(({ value }) => value),
   );
-  const indeterminate = new Set(
-    adds
-      .filter(({ outcome }) => outcome === 'info' || outcome === 'open')
-      .map(({ value }) => value),
+  const indeterminate = valuesOf(
+    adds.filter(({ outcome }) => outcome === 'info' || outcome === 'open'),
   );
   const all = [...rebuilt, ...finals.map((read) => ({ read, place: placeOf(read) }))];
-  const isPhantom = (element: number): boolean => !possible.has(element);
+  const isPhantom = (element: number): boolean => !isPossible(element);
   const found = [...new Set(all.flatMap(({ read }) => read.elements.filter(isPhantom)))];
   const withPhantoms = all.filter(({ read }) => read.elements.some(isPhantom));
   const where =
     withPhantoms.length < all.length
       ? ` on ${shortList(withPhantoms.map(({ place }) => place))}`
       : '';
-  const present = new Set(finals.flatMap(({ elements }) => elements));
-  const recovered = [...present].filter((element) => indeterminate.has(element));
+  const recovered = [...indeterminate].filter((element) =>
+    finals.some((read) => heldIn(read)(element)),
+  );
   return {
     value: found.length,
     evidence: [...new Set(withPhantoms.map(({ read }) => read.evidence))],
@@ -149,7 +161,7 @@ function phantomsOf({ adds, finals, rebuilt, missing }: Records): Count {
 }
 
 function divergenceOf({ finals, rebuilt, missing }: Records): Count {
-  const atEnd = differing(finals, (element) => element);
+  const atEnd = differingElements(finals);
   const diverged = rebuilt.filter(({ own, lacking }) => own.length + lacking.size > 0);
   const found = [
     ...new Set([...atEnd, ...diverged.flatMap(({ own, lacking }) => [...own, ...lacking])]),
@@ -165,6 +177,18 @@ function divergenceOf({ finals, rebuilt, missing }: Records): Count {
     missing,
     notApplicable: whyNeverDiffering(finals),
   };
+}
+
+/** The elements that are on some machines but not on others, within one pass of final reads. */
+function differingElements(finals: readonly FinalRead<number>[]): readonly number[] {
+  const found = [...Map.groupBy(finals, ({ pass }) => pass).values()].flatMap((pass) => {
+    const distinct = [...new Set(pass.map(({ elements }) => elements))];
+    const all = distinct.map((elements) => heldIn({ elements }));
+    return (distinct.length > 1 ? distinct : []).flatMap((elements) =>
+      elements.filter((element) => !all.every((has) => has(element))),
+    );
+  });
+  return [...new Set(found)];
 }
 
 const examplesOf = (elements: readonly number[]): string =>
@@ -202,13 +226,13 @@ interface RebuiltNode {
 
 /** Compares each read before a rebuild with the final reads that follow it. */
 function rebuiltNodes(
-  adds: readonly Added[],
+  adds: Sequence<Added>,
   { reads, beforeRebuild }: FinalReads<number>,
 ): readonly RebuiltNode[] {
   return beforeRebuild.map((read) => {
     const open = valuesOf(adds.filter(({ outcome }) => outcome === 'info' || outcome === 'open'));
-    const kept = elementsOf(reads.filter(({ pass }) => pass === read.pass));
-    const discarded = read.elements.filter((element) => !kept.has(element));
+    const isKept = heldInAny(reads.filter(({ pass }) => pass === read.pass));
+    const discarded = read.elements.filter((element) => !isKept(element));
     const earlier = reads.filter(
       ({ machine, evidence }) => machine === read.machine && evidence < read.evidence,
     );
@@ -217,7 +241,7 @@ function rebuiltNodes(
       read,
       own: discarded.filter((element) => !open.has(element)),
       undecided: discarded.filter((element) => open.has(element)),
-      lacking: lackingIn(read, adds, elementsOf(earlier)),
+      lacking: lackingIn(read, adds, heldInAny(earlier)),
     };
   });
 }
@@ -229,30 +253,33 @@ function rebuiltNodes(
  */
 function lackingIn(
   read: FinalRead<number>,
-  adds: readonly Added[],
-  heldBefore: ReadonlySet<number>,
+  adds: Sequence<Added>,
+  wasHeld: (value: number) => boolean,
 ): ReadonlySet<number> {
-  const held = elementsOf([read]);
+  const isHeld = heldIn(read);
   const acknowledged = adds.filter(({ outcome }) => outcome === 'ok');
-  const byServer = [...Map.groupBy(acknowledged, ({ machine }) => machine).values()];
+  const byServer = [...groupedBy(acknowledged, ({ machine }) => machine).values()];
   return valuesOf(
-    byServer.flatMap((writes) => {
-      const reachedAt = writes
-        .filter(({ value }) => held.has(value))
-        .reduce((latest, { invokedAt }) => Math.max(latest, invokedAt), Number.NEGATIVE_INFINITY);
-      return writes.filter(
-        ({ value, settledAt }) =>
-          !held.has(value) && (settledAt < reachedAt || heldBefore.has(value)),
-      );
-    }),
+    concatenated(
+      byServer.map((writes) => {
+        const reachedAt = writes
+          .filter(({ value }) => isHeld(value))
+          .reduce((latest, { invokedAt }) => Math.max(latest, invokedAt), Number.NEGATIVE_INFINITY);
+        return writes.filter(
+          ({ value, settledAt }) => !isHeld(value) && (settledAt < reachedAt || wasHeld(value)),
+        );
+      }),
+    ),
   );
 }
 
-const valuesOf = (adds: readonly Added[]): ReadonlySet<number> =>
+const valuesOf = (adds: Sequence<Added>): ReadonlySet<number> =>
   new Set(adds.map(({ value }) => value));
 
-const elementsOf = (reads: readonly FinalRead<number>[]): ReadonlySet<number> =>
-  new Set(reads.flatMap(({ elements }) => elements));
+const heldInAny =
+  (reads: readonly FinalRead<number>[]) =>
+  (value: number): boolean =>
+    reads.some((read) => heldIn(read)(value));
 
 /** The checked history of a set. */
 interface SetRecords {
@@ -263,8 +290,7 @@ interface SetRecords {
   readonly malformed: number;
   /** Why the final reads are incomplete, if they are. */
   readonly missing: string | undefined;
-  /** The position in the history of each operation, by id. */
-  readonly positions: ReadonlyMap<number, number>;
+  readonly probes: Sequence<Probe>;
 }
 
 /** Counts the elements that are stored more often than they were added. */
@@ -273,7 +299,7 @@ function duplicatesOf(records: SetRecords): Count {
   return {
     value: count,
     evidence: examples.flatMap(({ seen }) =>
-      'read' in seen ? positionsOf([seen.read], records) : [seen.evidence],
+      'read' in seen ? positionsOf([seen.read], records.probes) : [seen.evidence],
     ),
     note: examples
       .slice(0, 3)
@@ -290,7 +316,10 @@ function flickerOf(records: SetRecords): Count {
   const { elements, examples } = records.result.flicker;
   return {
     value: elements,
-    evidence: examples.flatMap(({ seenBy, absent }) => positionsOf([seenBy, ...absent], records)),
+    evidence: positionsOf(
+      examples.flatMap(({ seenBy, absent }) => [seenBy, ...absent]),
+      records.probes,
+    ),
     note: examples
       .slice(0, 3)
       .map(({ value, durationMs }) => `${value} missing for up to ${formatMs(durationMs)}`)
@@ -307,7 +336,7 @@ function staleReadsOf(records: SetRecords): Count {
     value: count,
     evidence: positionsOf(
       examples.map(({ read }) => read),
-      records,
+      records.probes,
     ),
     note: `of ${records.reads} reads${worst}`,
     missing: unread(records) ?? unreadable(records) ?? records.missing,
@@ -320,10 +349,6 @@ function unread({ reads, malformed }: SetRecords): string | undefined {
 
 function unreadable({ malformed }: SetRecords): string | undefined {
   return malformed > 0 ? `${malformed} reads did not return a set` : undefined;
-}
-
-function positionsOf(ids: readonly number[], { positions }: SetRecords): readonly number[] {
-  return ids.flatMap((id) => positions.get(id) ?? []);
 }
 
 const formatRead = (seen: ReadReference): string =>

@@ -35,7 +35,7 @@ function open(history: History, workload: WorkloadFacts): Records | string {
   const good = parsed.filter(({ probe }) => probe.outcome === 'ok');
   return {
     attempts: parsed.length,
-    refused: refused.map(({ probe }) => probe.settled),
+    refused: Array.from(refused, ({ probe }) => probe.settled),
     indeterminate: parsed.length - refused.length - good.length,
   };
 }

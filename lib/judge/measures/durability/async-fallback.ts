@@ -1,7 +1,8 @@
 import { sum } from '../../../core/lists.ts';
 import type { History } from '../../../history/events.ts';
+import { pollsBySystem } from '../../../history/polls.ts';
 import type { Finding, Measure } from '../../verdict/measure.ts';
-import { probesOf } from '../history/probes.ts';
+import { probesOnSystem } from '../history/probes.ts';
 
 /** The key in the state of a primary with semi-synchronous replication, and its value after a timeout. */
 export const SEMI_SYNC = 'semiSync';
@@ -26,19 +27,19 @@ export const asyncFallback: Measure = {
   stalls: 'pause',
   meaning: 'time in which a semi-synchronous primary did not wait for a replica',
   of: (history) => {
-    const polls = history.events.of('observation');
-    const systems = polls.filter(({ state }) => SEMI_SYNC in state).map(({ system }) => system);
-    return [...new Set(systems)].map((system) => findingOf(history, system));
+    return [...pollsBySystem(history.events)]
+      .filter(([, { all }]) => all.some(({ state }) => SEMI_SYNC in state))
+      .map(([system]) => findingOf(history, system));
   },
 };
 
 function periodsOf({ events }: History, system: string): readonly Period[] {
   const periods: Period[] = [];
   const open = new Map<string, number>();
-  for (const { event, position } of events.recorded('observation')) {
-    const { machine, t, state, reachable } = event;
+  for (const { machine, t, state, reachable, position } of pollsBySystem(events).get(system)?.all ??
+    []) {
     // A poll without a response does not show that a period has ended.
-    if (event.system !== system || !reachable) continue;
+    if (!reachable) continue;
     if (state[SEMI_SYNC] !== FALLEN_BACK) {
       open.delete(machine);
       continue;
@@ -52,12 +53,11 @@ function periodsOf({ events }: History, system: string): readonly Period[] {
 }
 
 function findingOf(history: History, system: string): Finding {
-  const { observeEveryMs: resolution, workloads } = history.header;
+  const { observeEveryMs: resolution } = history.header;
   const periods = periodsOf(history, system);
-  const writes = workloads
-    .filter((workload) => workload.system === system)
-    .flatMap((workload) => probesOf(history, workload))
-    .filter(({ f, outcome }) => f !== 'read' && outcome === 'ok');
+  const writes = probesOnSystem(history, system).filter(
+    ({ f, outcome }) => f !== 'read' && outcome === 'ok',
+  );
   const describe = ({ machine, from, until }: Period): string => {
     const { length } = writes.filter(
       (write) => write.machine === machine && write.invokedAt >= from && write.settledAt <= until,

@@ -1,3 +1,4 @@
+import { concatenated, memberOf, type Sequence, sortedBy } from '../../../core/sequence.ts';
 import type { History } from '../../../history/events.ts';
 import type { WorkloadFacts } from '../../../history/format/header.ts';
 import { intervalsIn, type Period, runningPeriods } from '../../../history/load-changes.ts';
@@ -15,7 +16,7 @@ export interface LossWindow extends Loss {
 
 interface Loss {
   /** In order of acknowledgement. */
-  readonly writes: readonly Probe[];
+  readonly writes: Sequence<Probe>;
   /** The first acknowledgement. */
   readonly from: number;
   /** The last acknowledgement, or the earliest time at which older data can have been destroyed. */
@@ -25,7 +26,7 @@ interface Loss {
 interface Run {
   readonly entries: readonly InjectedFault[];
   readonly outages: readonly Outage[];
-  readonly probes: readonly Probe[];
+  readonly probes: Sequence<Probe>;
   /** Two events that are closer than this count as simultaneous. */
   readonly nearMs: number;
   readonly stabilityMs: number;
@@ -38,7 +39,7 @@ const NEAR_MS = 1_000;
 export function lossWindows(
   history: History,
   workload: WorkloadFacts,
-  lost: readonly Probe[],
+  lost: Sequence<Probe>,
 ): readonly LossWindow[] {
   if (lost.length === 0) return [];
   const probes = probesOf(history, workload);
@@ -54,7 +55,7 @@ export function lossWindows(
   // Losses during the same fault form one window, however many writes were kept between them.
   return [...Map.groupBy(losses, (one) => one.during ?? one).values()].map((parts) => {
     const loss = {
-      writes: parts.flatMap(({ writes }) => writes),
+      writes: concatenated(parts.map(({ writes }) => writes)),
       from: Math.min(...parts.map(({ from }) => from)),
       until: Math.max(...parts.map(({ until }) => until)),
     };
@@ -67,7 +68,7 @@ export function lossWindows(
 }
 
 /** The operations of the same kinds as the lost writes. */
-export function writesAmong(probes: readonly Probe[], lost: readonly Probe[]): readonly Probe[] {
+export function writesAmong(probes: Sequence<Probe>, lost: Sequence<Probe>): Sequence<Probe> {
   const kinds = new Set(lost.map(({ f }) => f));
   return probes.filter(({ f }) => kinds.has(f));
 }
@@ -76,30 +77,39 @@ export function writesAmong(probes: readonly Probe[], lost: readonly Probe[]): r
  * Splits the lost writes into separate losses. A period of `nearMs` in which all acknowledged
  * writes were kept ends a loss.
  */
-function separateLosses(lost: readonly Probe[], { probes, nearMs }: Run): readonly Loss[] {
-  const ids = new Set(lost.map(({ id }) => id));
+function separateLosses(lost: Sequence<Probe>, { probes, nearMs }: Run): readonly Loss[] {
+  const isLost = memberOf(lost.map(({ id }) => id));
   const kept = writesAmong(probes, lost).filter(
-    ({ id, outcome }) => outcome === 'ok' && !ids.has(id),
+    ({ id, outcome }) => outcome === 'ok' && !isLost(id),
   );
-  const losses: { writes: Probe[]; from: number; until: number }[] = [];
+  const inOrder = sortedBy(lost, ({ settledAt }) => settledAt);
+  const losses: { first: number; count: number; from: number; until: number }[] = [];
   let current: (typeof losses)[number] | undefined;
   let keptSince: number | undefined;
-  for (const write of [...lost, ...kept].sort((one, other) => one.settledAt - other.settledAt)) {
-    const t = write.settledAt;
-    if (!ids.has(write.id)) {
+  let count = 0;
+  for (const { id, settledAt: t } of sortedBy(
+    concatenated([inOrder, kept]),
+    ({ settledAt }) => settledAt,
+  )) {
+    if (!isLost(id)) {
       keptSince ??= t;
       if (t - keptSince >= nearMs) current = undefined;
       continue;
     }
     if (current === undefined) {
-      current = { writes: [], from: t, until: t };
+      current = { first: count, count: 0, from: t, until: t };
       losses.push(current);
     }
-    current.writes.push(write);
+    count += 1;
+    current.count += 1;
     current.until = t;
     keptSince = undefined;
   }
-  return losses;
+  return losses.map(({ first, count: length, from, until }) => ({
+    writes: inOrder.slice(first, first + length),
+    from,
+    until,
+  }));
 }
 
 /**
@@ -128,7 +138,7 @@ function endOf(
   const near = [...faults, ...steps].find(({ at }) => Math.abs(at - last) <= nearMs);
   if (near !== undefined) {
     if (nextOutage <= last + nearMs) return { until: nextOutage };
-    const nextDue = probes[firstDueFrom(probes, last)]?.due ?? near.at;
+    const nextDue = probes.at(firstDueFrom(probes, last))?.due ?? near.at;
     return { until: Math.max(last, Math.min(near.at, nextDue)) };
   }
   const covers = (one: InjectedFault): boolean =>

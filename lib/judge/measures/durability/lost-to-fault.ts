@@ -1,4 +1,5 @@
 import { sum } from '../../../core/lists.ts';
+import { countBefore, numbersOf, type Sequence } from '../../../core/sequence.ts';
 import type { History } from '../../../history/events.ts';
 import { runCheck } from '../data-models/index.ts';
 import { type InjectedFault, injectedFaults } from '../history/injections.ts';
@@ -16,9 +17,9 @@ const QUIET_MS = 1_000;
  */
 function lostTo(
   fault: InjectedFault,
-  lost: readonly Probe[],
+  lost: Sequence<Probe>,
   { header, events }: History,
-): readonly Probe[] {
+): Sequence<Probe> {
   const gapBetween = (from: number, until: number): number | undefined => {
     const recovered = events
       .of('steadiness')
@@ -49,7 +50,9 @@ export function lossesByFault(
   const faults = Map.groupBy(injectedFaults(history), ({ index }) => index);
   const losses = [...faults].map(([index, steps]): [number, number] => [
     index,
-    new Set(steps.flatMap((step) => lostTo(step, gone, history))).size,
+    new Set(
+      steps.flatMap((step) => Array.from(lostTo(step, gone, history), ({ settled }) => settled)),
+    ).size,
   ]);
   const attributed = sum(losses, ([, writes]) => writes);
   return attributed === value ? new Map(losses) : undefined;
@@ -63,11 +66,11 @@ export function lossesByFault(
 export function writesAtStake(history: History, workload: string): readonly number[] {
   const count = runCheck('lost', history).find((one) => one.workload.name === workload)?.count;
   const kinds = new Set(count?.gone?.map(({ f }) => f));
-  const times = Array.from(history.events.operations(workload))
-    .filter(({ f, outcome }) => outcome === 'ok' && kinds.has(f))
-    .map(({ settledAt }) => settledAt);
+  const writes = history.events
+    .operations(workload)
+    .filter(({ f, outcome }) => outcome === 'ok' && kinds.has(f));
+  const times = numbersOf(writes, ({ settledAt }) => settledAt).sort();
+  const countUntil = (end: number): number => countBefore(times, (t) => t <= end);
   const ends = [...new Map(history.events.of('healed').map(({ index, t }) => [index, t])).values()];
-  return ends.map(
-    (end, index) => times.filter((t) => t > (ends[index - 1] ?? 0) && t <= end).length,
-  );
+  return ends.map((end, index) => Math.max(0, countUntil(end) - countUntil(ends[index - 1] ?? 0)));
 }

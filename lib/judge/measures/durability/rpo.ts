@@ -51,7 +51,7 @@ const ofWorkloads = (history: History): readonly Finding[] =>
             : uncertaintyMs,
           evidence: [
             evidence,
-            ...own.flatMap(({ writes }) => writes).map(({ settled }) => settled),
+            ...own.flatMap(({ writes }) => Array.from(writes, ({ settled }) => settled)),
           ],
           note: noteOf(own, 2 * writeEveryMs),
           ...((longest?.likeliest?.evidence ?? evidence) !== evidence && {

@@ -1,3 +1,4 @@
+import type { Sequence } from '../../../core/sequence.ts';
 import type { History } from '../../../history/events.ts';
 import type { WorkloadFacts } from '../../../history/format/header.ts';
 import { intervalAt, runningPeriods } from '../../../history/load-changes.ts';
@@ -14,14 +15,17 @@ export function eachFault(
   measure: (
     injection: InjectedFault,
     workload: WorkloadFacts,
-    probes: readonly Probe[],
+    probes: Sequence<Probe>,
   ) => Finding | readonly Finding[],
   workloads: readonly WorkloadFacts[] = history.header.workloads,
 ): readonly Finding[] {
   const injections = injectedFaults(history);
   return workloads.flatMap((workload) => {
     const probes = probesOf(history, workload);
-    const spans = loadPeriods(history, workload.name);
+    const spans = loadPeriods(history, workload.name).map((one) => ({
+      ...one,
+      own: probesDueIn(probes, one),
+    }));
     return injections.flatMap((injection) => {
       const subject = { ...subjectOf(injection), workload: workload.name };
       if (probes.length === 0) return noOperations(subject);
@@ -29,7 +33,7 @@ export function eachFault(
       const isOptional = (): boolean =>
         injection.changesLoad || isLoaded(history, workload, injection);
       if (asked === undefined) return isOptional() ? [] : workloadNotRunning(subject, injection);
-      const own = probesDueIn(probes, asked);
+      const { own } = asked;
       const intervalMs = intervalAt(history, workload, injection.at, injection.endsAt);
       if (
         !injection.changesLoad &&

@@ -1,3 +1,4 @@
+import { memberOf } from '../../../core/sequence.ts';
 import type { History } from '../../../history/events.ts';
 import type { WorkloadFacts } from '../../../history/format/header.ts';
 import type { Json } from '../../../history/format/values.ts';
@@ -134,6 +135,12 @@ function unreadBeforeRebuild(
     .map(({ event }) => event.beforeRebuild?.error?.message)
     .map((why) => (why === undefined ? place : `${place}: ${why}`));
 }
+
+const contents = new WeakMap<readonly Json[], (value: unknown) => boolean>();
+
+/** Whether a read has a number. The reads of healthy nodes share their list, which is sorted once. */
+export const heldIn = ({ elements }: Pick<FinalRead, 'elements'>): ((value: unknown) => boolean) =>
+  contents.getOrInsertComputed(elements, () => memberOf(elements.every(isNumber) ? elements : []));
 
 export const isNumber = (element: Json): element is number => typeof element === 'number';
 

@@ -1,4 +1,4 @@
-import type { History } from '../../../history/events.ts';
+import { memoizePerHistory } from '../../../history/events.ts';
 import type { EventOf } from '../../../history/history.ts';
 import { isStep } from '../../../model/scenario/step.ts';
 
@@ -38,7 +38,7 @@ export interface InjectedFault {
  * The injected faults and the steps, in time order. Faults that were only planned are not included,
  * and neither are waits and stops of a workload, which cause nothing.
  */
-export function injectedFaults({ events, header }: History): readonly InjectedFault[] {
+export const injectedFaults = memoizePerHistory(({ events, header }): readonly InjectedFault[] => {
   const kinds = new Map(events.of('injection').map(({ index, fault }) => [index, fault]));
   const harmless = new Set(
     events
@@ -84,7 +84,7 @@ export function injectedFaults({ events, header }: History): readonly InjectedFa
     nextFrom: earliest(nextAfter(event, order)),
     evidence: position,
   }));
-}
+});
 
 const isHarmless = ({ fault, settings }: EventOf<'injection'>): boolean =>
   fault === 'wait' ||

@@ -1,4 +1,5 @@
 import type { History } from '../../../history/events.ts';
+import { memoizePerHistory } from '../../../history/events.ts';
 import type { WorkloadFacts } from '../../../history/format/header.ts';
 
 /**
@@ -7,12 +8,7 @@ import type { WorkloadFacts } from '../../../history/format/header.ts';
 export function memoizePerWorkload<Made>(
   make: (history: History, workload: WorkloadFacts) => Made,
 ): (history: History, workload: WorkloadFacts) => Made {
-  const known = new WeakMap<History, Map<string, { readonly made: Made }>>();
-  return (history, workload) => {
-    const all = known.get(history) ?? new Map<string, { readonly made: Made }>();
-    known.set(history, all);
-    const found = all.get(workload.name) ?? { made: make(history, workload) };
-    all.set(workload.name, found);
-    return found.made;
-  };
+  const madeFor = memoizePerHistory(() => new Map<string, Made>());
+  return (history, workload) =>
+    madeFor(history).getOrInsertComputed(workload.name, () => make(history, workload));
 }

@@ -1,8 +1,9 @@
-import type { ZodType } from 'zod';
+import { type ZodType, z } from 'zod';
+import type { Sequence } from '../../../core/sequence.ts';
 import type { History } from '../../../history/events.ts';
 import type { WorkloadFacts } from '../../../history/format/header.ts';
 import type { Finding } from '../../verdict/measure.ts';
-import { type Probe, probesOf } from './probes.ts';
+import { type Probe, positionsOf, probesOf } from './probes.ts';
 
 /** A probe with its operation, parsed according to the workload's data model. */
 export interface ParsedOperation<Operation> {
@@ -30,25 +31,24 @@ export type CheckResult =
 export function parseOperations<Operation>(
   history: History,
   workload: WorkloadFacts,
-  schema: ZodType<Operation>,
-): readonly ParsedOperation<Operation>[] | string {
-  const parsed: ParsedOperation<Operation>[] = [];
-  for (const probe of probesOf(history, workload)) {
-    const { id, f, value, answer } = probe;
-    const operation = schema.safeParse({ f, value, answer });
-    if (operation.success) {
-      parsed.push({ probe, operation: operation.data });
-      continue;
-    }
-    const text = `${f} ${JSON.stringify(value)}, result ${JSON.stringify(answer)}`;
-    return `operation ${id} does not fit the data model ${workload.vocabulary}: ${text}`;
-  }
-  return parsed;
+  schema: ZodType<Operation, Operation>,
+): Sequence<ParsedOperation<Operation>> | string {
+  const probes = probesOf(history, workload);
+  const compiled = z.compile(schema);
+  const misfit = probes.find(
+    ({ f, value, answer }) => !compiled.safeParse({ f, value, answer }).success,
+  );
+  // A schema only validates, so a probe that fits has the fields of its operation.
+  if (misfit === undefined)
+    return probes.map((probe) => ({ probe, operation: probe as Operation }));
+  const { id, f, value, answer } = misfit;
+  const text = `${f} ${JSON.stringify(value)}, result ${JSON.stringify(answer)}`;
+  return `operation ${id} does not fit the data model ${workload.vocabulary}: ${text}`;
 }
 
 /** Describes the first successful operation that lacks its result, if there is one. */
 export function findMissingResult(
-  parsed: readonly ParsedOperation<{ readonly f: string; readonly answer?: unknown }>[],
+  parsed: Sequence<ParsedOperation<{ readonly f: string; readonly answer?: unknown }>>,
 ): string | undefined {
   const silent = parsed.find(
     ({ probe, operation }) => probe.outcome === 'ok' && operation.answer === undefined,
@@ -63,8 +63,8 @@ export function findMissingResult(
 export function checkDataModel<Operation>(
   history: History,
   name: string,
-  schema: ZodType<Operation>,
-  check: (parsed: readonly ParsedOperation<Operation>[], workload: WorkloadFacts) => CheckResult,
+  schema: ZodType<Operation, Operation>,
+  check: (parsed: Sequence<ParsedOperation<Operation>>, workload: WorkloadFacts) => CheckResult,
 ): readonly Finding[] {
   return history.header.workloads
     .filter(({ vocabulary: dataModel }) => dataModel === name)
@@ -78,12 +78,11 @@ export function checkDataModel<Operation>(
     });
 }
 
-function finding(workload: WorkloadFacts, probes: readonly Probe[], checked: CheckResult): Finding {
+function finding(workload: WorkloadFacts, probes: Sequence<Probe>, checked: CheckResult): Finding {
   const base = { subject: { workload: workload.name }, resolution: 0 };
   if (checked.status === 'unknown') return { ...base, ...checked, evidence: [], note: '' };
   const { ids, positions = [], ...rest } = checked;
-  const wanted = new Set(ids);
-  const settled = probes.filter(({ id }) => wanted.has(id)).map((probe) => probe.settled);
+  const settled = positionsOf([...new Set(ids)], probes);
   const evidence = [...settled, ...positions].sort((one, other) => one - other);
   return { ...base, ...rest, evidence };
 }

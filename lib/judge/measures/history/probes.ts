@@ -1,3 +1,4 @@
+import { concatenated, countBefore, type Sequence, sortedBy } from '../../../core/sequence.ts';
 import type { History, OperationRecord } from '../../../history/events.ts';
 import { consumerPauses, type Period, runningPeriods } from '../../../history/load-changes.ts';
 import { isReceive } from '../../../model/scenario/workload.ts';
@@ -11,14 +12,44 @@ export interface Probe extends OperationRecord {
 }
 
 /** The probes of one workload, sorted by due time and then by id. */
-export const probesOf = memoizePerWorkload(({ events }, { name, deadlineMs }): readonly Probe[] => {
-  const probes: Probe[] = [];
-  for (const operation of events.operations(name)) {
-    const { outcome, settledAt, due } = operation;
-    probes.push({ ...operation, good: outcome === 'ok' && settledAt - due <= deadlineMs });
-  }
-  return probes.sort((one, other) => one.due - other.due || one.id - other.id);
+export const probesOf = memoizePerWorkload(({ events }, { name, deadlineMs }): Sequence<Probe> => {
+  const byId = sortedBy(events.operations(name), ({ id }) => id);
+  // A spread would be several times slower.
+  return sortedBy(byId, ({ due }) => due).map((one) => ({
+    id: one.id,
+    clientIndex: one.clientIndex,
+    due: one.due,
+    invokedAt: one.invokedAt,
+    f: one.f,
+    value: one.value,
+    answer: one.answer,
+    machine: one.machine,
+    outcome: one.outcome,
+    settledAt: one.settledAt,
+    invoked: one.invoked,
+    settled: one.settled,
+    error: one.error,
+    good: one.outcome === 'ok' && one.settledAt - one.due <= deadlineMs,
+  }));
 });
+
+/** The probes of all workloads on a system, one workload after the other. */
+export const probesOnSystem = (history: History, system: string): Sequence<Probe> =>
+  concatenated(
+    history.header.workloads
+      .filter((workload) => workload.system === system)
+      .map((workload) => probesOf(history, workload)),
+  );
+
+/** The positions in the history at which the operations with these ids completed. */
+export function positionsOf(ids: readonly number[], probes: Sequence<Probe>): readonly number[] {
+  if (ids.length === 0) return [];
+  const wanted = new Set(ids);
+  const positions = new Map(
+    probes.filter(({ id }) => wanted.has(id)).map(({ id, settled }) => [id, settled] as const),
+  );
+  return ids.flatMap((id) => positions.get(id) ?? []);
+}
 
 /** The finding for a workload that had no operation due: unknown. */
 export const noOperations = (subject: Subject): Finding => ({
@@ -33,38 +64,46 @@ export const noOperations = (subject: Subject): Finding => ({
  * The position of the first probe that is due at `at` or later, or `probes.length` if there is
  * none.
  */
-export const firstDueFrom = (probes: readonly Probe[], at: number): number =>
-  firstFrom(probes, at, ({ due }) => due);
+export const firstDueFrom = (probes: Sequence<Probe>, at: number): number =>
+  countBefore(probes, ({ due }) => due < at);
 
 /**
  * The position of the first probe that is sent at `at` or later, or `probes.length` if there is
  * none.
  */
-export const firstSentFrom = (probes: readonly Probe[], at: number): number =>
-  firstFrom(probes, at, ({ invokedAt }) => invokedAt);
-
-/** @param probes sorted by `timeOf` */
-function firstFrom(probes: readonly Probe[], at: number, timeOf: (probe: Probe) => number): number {
-  let low = 0;
-  let high = probes.length;
-  while (low < high) {
-    const middle = (low + high) >>> 1;
-    const probe = probes[middle];
-    if (probe !== undefined && timeOf(probe) < at) low = middle + 1;
-    else high = middle;
-  }
-  return low;
-}
+export const firstSentFrom = (probes: Sequence<Probe>, at: number): number =>
+  countBefore(probes, ({ invokedAt }) => invokedAt < at);
 
 /**
  * The probes that a fault at `at` can affect: those in flight or due later, by due time.
  *
  * @param probes in order of due time
  */
-export function probesAffectedAt(probes: readonly Probe[], at: number): readonly Probe[] {
+export function probesAffectedAt(probes: Sequence<Probe>, at: number): Sequence<Probe> {
   const later = firstDueFrom(probes, at);
-  const inFlight = probes.slice(0, later).filter(({ settledAt }) => settledAt > at);
-  return [...inFlight, ...probes.slice(later)];
+  const inFlight = probes
+    .slice(firstUnsettledAt(probes, at), later)
+    .filter(({ settledAt }) => settledAt > at);
+  return concatenated([inFlight, probes.slice(later)]);
+}
+
+const longestWaits = new WeakMap<Sequence<Probe>, number>();
+
+/**
+ * A position before which every probe had settled before `at`. It spares each fault a search from
+ * the beginning.
+ *
+ * @param probes in order of due time
+ */
+export function firstUnsettledAt(probes: Sequence<Probe>, at: number): number {
+  const lastDue = probes.at(-1)?.due ?? 0;
+  const longestMs = longestWaits.getOrInsertComputed(probes, () =>
+    probes.reduce(
+      (most, { due, settledAt }) => Math.max(most, Math.min(settledAt, lastDue) - due),
+      0,
+    ),
+  );
+  return firstDueFrom(probes, Math.min(at, lastDue) - longestMs - 1);
 }
 
 /**
@@ -92,7 +131,7 @@ export function loadPeriods(history: History, name: string): readonly Period[] {
  * The probes that were due in a period. Probes of a later period are no evidence about an earlier
  * one.
  */
-export const probesDueIn = (probes: readonly Probe[], { from, until }: Period): readonly Probe[] =>
+export const probesDueIn = (probes: Sequence<Probe>, { from, until }: Period): Sequence<Probe> =>
   !Number.isFinite(from) && !Number.isFinite(until)
     ? probes
-    : probes.filter(({ due }) => due >= from && due < until);
+    : probes.slice(firstDueFrom(probes, from), firstDueFrom(probes, until));

@@ -25,7 +25,7 @@ export const longestOutage: Measure = {
     eachFault(history, (injection, workload, probes) => {
       const { stabilityMs } = history.header;
       const concerned = probesAffectedAt(probes, injection.from);
-      const spans = outageSpans(concerned, stabilityMs).filter(
+      const spans = outageSpans(concerned, stabilityMs, injection.nextFrom).filter(
         ({ from }) => !isWithinDeadline(from, injection.nextFrom, workload.deadlineMs),
       );
       const lastDue = concerned.at(-1)?.due ?? Number.NEGATIVE_INFINITY;

@@ -1,6 +1,7 @@
 import { shortList } from '../../../core/text/wording.ts';
 import type { History } from '../../../history/events.ts';
 import type { WorkloadFacts } from '../../../history/format/header.ts';
+import { pollsOf, upTo } from '../../../history/polls.ts';
 import { ATTACHED_SYSTEM as OTHERS } from '../../../model/cluster/attached-project.ts';
 import {
   type Aim,
@@ -116,12 +117,8 @@ function partsOf(
   // A fault on all nodes leaves none to fail over to.
   if (nodes.every((node) => affects(fault, node))) return [];
   return nodes.flatMap((node) => {
-    const [machine] = node.split('/');
-    const poll = events
-      .of('observation')
-      .findLast(
-        (one) => one.t <= fault.injection.t && one.system === system && one.machine === machine,
-      );
+    const [machine = ''] = node.split('/');
+    const poll = upTo(pollsOf(events, system, machine), fault.injection.t).at(-1);
     // The clients of a cache give each key to one server.
     const names = dataModel === 'cache' ? [`the keys on ${machine}`] : (poll?.holds ?? []);
     return names.map((name) => ({ name, isHit: affects(fault, node) }));

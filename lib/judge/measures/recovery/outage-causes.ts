@@ -1,3 +1,4 @@
+import type { Sequence } from '../../../core/sequence.ts';
 import type { History } from '../../../history/events.ts';
 import type { WorkloadFacts } from '../../../history/format/header.ts';
 import { type InjectedFault, injectedFaults, isFault } from '../history/injections.ts';
@@ -30,7 +31,7 @@ export interface Outage extends OutageSpan {
 export function outagesWithCauses(
   history: History,
   { name, deadlineMs }: WorkloadFacts,
-  probes: readonly Probe[],
+  probes: Sequence<Probe>,
 ): readonly Outage[] {
   const entries = injectedFaults(history);
   const [first] = entries;

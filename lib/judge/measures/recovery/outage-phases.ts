@@ -1,5 +1,5 @@
 import { roundToMicrosecond } from '../../../core/text/duration.ts';
-import type { History, Recorded } from '../../../history/events.ts';
+import { type History, memoizePerHistory, type Recorded } from '../../../history/events.ts';
 import type { WorkloadFacts } from '../../../history/format/header.ts';
 import type { EventOf } from '../../../history/history.ts';
 import {
@@ -11,7 +11,7 @@ import {
 import type { Known, Subject } from '../../verdict/measure.ts';
 import type { Report } from '../../verdict/report.ts';
 import { type InjectedFault, injectedFaults } from '../history/injections.ts';
-import { probesAffectedAt, probesOf } from '../history/probes.ts';
+import { firstDueFrom, probesAffectedAt, probesOf } from '../history/probes.ts';
 import { failoverTimes } from './rto.ts';
 
 /** The outage that counts from a fault, split into phases that add up to its length. */
@@ -54,7 +54,9 @@ interface End {
 const LOG_DELAY_MS = 20;
 
 /** Splits every failover that has ended into phases, using the log lines and responses within it. */
-export function outagePhases({ history }: Report): readonly SplitOutage[] {
+export const outagePhases = ({ history }: Report): readonly SplitOutage[] => splitOutages(history);
+
+const splitOutages = memoizePerHistory((history): readonly SplitOutage[] => {
   const injections = injectedFaults(history);
   return failoverTimes(history).flatMap((finding) => {
     const { subject } = finding;
@@ -65,7 +67,11 @@ export function outagePhases({ history }: Report): readonly SplitOutage[] {
     if (finding.status !== 'known' || finding.value === 0) return [];
     return injection && workload ? split(history, finding, injection, workload) : [];
   });
-}
+});
+
+const linesWithSigns = memoizePerHistory(({ events }) =>
+  events.recorded('log').filter(({ event }) => event.signs !== undefined),
+);
 
 function split(
   history: History,
@@ -129,8 +135,7 @@ function slowestRecovery(
   // A line logged after the next fault may be about that fault. A response may arrive before the
   // line that announces it.
   const until = Math.min(end + LOG_DELAY_MS, injection.nextFrom);
-  const signs = history.events
-    .recorded('log')
+  const signs = linesWithSigns(history)
     .filter(({ event }) => event.t >= begin && event.t <= until && !targets.includes(event.machine))
     .flatMap((line) => (line.event.signs ?? []).map((sign) => ({ ...sign, line })))
     .filter(({ holdsUp }) => holdsUp.includes(system));
@@ -185,9 +190,10 @@ function firstSuccess(
   const probes = probesAffectedAt(probesOf(history, workload), injection.from);
   const since = Math.max(after, probes.find(({ good }) => !good)?.settledAt ?? after);
   const { t, evidence } = probes
+    .slice(0, firstDueFrom(probes, back.t))
     .filter(({ outcome, settledAt }) => outcome === 'ok' && settledAt >= since)
     .map(({ settledAt, settled }) => ({ t: settledAt, evidence: settled }))
-    .reduce((first, one) => (one.t < first.t ? one : first), back);
+    .reduce<Omit<End, 'phase'>>((first, one) => (one.t < first.t ? one : first), back);
   return { phase: 'served', t, evidence };
 }
 

@@ -32,6 +32,7 @@ export function outagesAfter(
   return all.flatMap((outage) => {
     if (outage.cause.evidence === injection.evidence) return outage;
     if (isWithinDeadline(outage.from, injection.nextFrom, workload.deadlineMs)) return [];
+    if (outage.settledBy <= injection.from) return [];
     const from = outage.bad.find(({ settledAt }) => settledAt > injection.from);
     if (from === undefined) return [];
     const at = effectiveAt(injection, from);

@@ -1,3 +1,4 @@
+import { numbersOf, type Sequence } from '../../../core/sequence.ts';
 import { intervalAt } from '../../../history/load-changes.ts';
 import type { Finding, Measure } from '../../verdict/measure.ts';
 import { eachFault } from '../history/each-fault.ts';
@@ -60,9 +61,8 @@ const latencyOf = ({ good, due, settledAt }: Probe): number =>
  * The nearest-rank 95th percentile, in ms, of the probes due before `until`, or the reason why
  * there is none.
  */
-function steadyPercentile(probes: readonly Probe[], until: number): number | string {
-  const latencies = probes.slice(0, firstDueFrom(probes, until)).map(latencyOf);
-  const ordered = latencies.sort((one, other) => one - other);
+function steadyPercentile(probes: Sequence<Probe>, until: number): number | string {
+  const ordered = numbersOf(probes.slice(0, firstDueFrom(probes, until)), latencyOf).sort();
   const found = ordered[Math.ceil(QUANTILE * ordered.length) - 1];
   if (found === undefined || ordered.length < STEADY_PROBES) {
     return `no latency baseline: fewer than ${STEADY_PROBES} operations were due before the first fault`;
@@ -80,12 +80,12 @@ interface Terms {
 
 function latencyRecoveryAfter(
   { at, from, nextFrom }: InjectedFault,
-  probes: readonly Probe[],
+  probes: Sequence<Probe>,
   { stabilityMs, allowedMs, base }: Terms,
 ): Finding {
   const concerned = probesAffectedAt(probes, from);
   const isSlow = concerned.map((probe) => latencyOf(probe) > allowedMs);
-  const firstSlow = concerned[isSlow.indexOf(true)];
+  const firstSlow = concerned.find((probe) => latencyOf(probe) > allowedMs);
   const lastDue = concerned.at(-1)?.due ?? Number.NEGATIVE_INFINITY;
   const start = firstFastWindow(concerned, isSlow, stabilityMs);
   if (start === 'none' && lastDue < at + stabilityMs) {
@@ -95,7 +95,7 @@ function latencyRecoveryAfter(
   if (start === 0 || firstSlow === undefined || isWithinDeadline(firstSlow, nextFrom, allowedMs)) {
     return { ...base, status: 'known', value: 0 };
   }
-  const back = start === 'none' ? undefined : concerned[start];
+  const back = start === 'none' ? undefined : concerned.at(start);
   if (back === undefined) return { ...base, status: 'censored', atLeast: lastDue - at };
   const value = Math.round(Math.max(0, back.settledAt - at) * 1_000) / 1_000;
   const evidence = [...base.evidence, firstSlow.settled, back.settled];
@@ -108,23 +108,24 @@ function latencyRecoveryAfter(
  * may be slow itself: if its window qualifies, latency was never degraded.
  */
 function firstFastWindow(
-  probes: readonly Probe[],
-  isSlow: readonly boolean[],
+  probes: Sequence<Probe>,
+  isSlow: Sequence<boolean>,
   windowMs: number,
 ): number | 'none' {
   const lastDue = probes.at(-1)?.due ?? Number.NEGATIVE_INFINITY;
   let end = 0;
   let slow = 0;
-  for (const [start, { due }] of probes.entries()) {
+  for (let start = 0; start < probes.length; start += 1) {
+    const due = probes.at(start)?.due ?? lastDue;
     if (lastDue - due < windowMs) break;
-    while ((probes[end]?.due ?? Number.POSITIVE_INFINITY) < due + windowMs) {
-      slow += isSlow[end] === true ? 1 : 0;
+    while ((probes.at(end)?.due ?? Number.POSITIVE_INFINITY) < due + windowMs) {
+      slow += isSlow.at(end) === true ? 1 : 0;
       end += 1;
     }
     const count = end - start;
     const isQuick = count - slow >= Math.ceil(QUANTILE * count);
-    if (isQuick && (start === 0 || isSlow[start] === false)) return start;
-    slow -= isSlow[start] === true ? 1 : 0;
+    if (isQuick && (start === 0 || isSlow.at(start) === false)) return start;
+    slow -= isSlow.at(start) === true ? 1 : 0;
   }
   return 'none';
 }

@@ -2,6 +2,7 @@ import { roundToMicrosecond } from '../../../core/text/duration.ts';
 import type { History } from '../../../history/events.ts';
 import { finalPhaseIn } from '../../../history/events.ts';
 import type { EventOf } from '../../../history/history.ts';
+import { pollsBySystem, upTo } from '../../../history/polls.ts';
 import type { Finding, Measure } from '../../verdict/measure.ts';
 import { missedWrites } from '../../verdict/stored-data.ts';
 import { type InjectedFault, injectedFaults, subjectOf } from '../history/injections.ts';
@@ -137,9 +138,9 @@ function redundancyAfter(
  * interval between the last two polls of any machine, including polls without a response.
  */
 function pollGapBefore(t: number, system: string, { header, events }: History): number {
-  const seen = events.of('observation').filter((event) => event.system === system && event.t <= t);
-  const pauses = [...Map.groupBy(seen, ({ machine }) => machine).values()].map((polls) => {
-    const [previous, latest] = polls.slice(-2);
+  const machines = pollsBySystem(events).get(system)?.byMachine.values() ?? [];
+  const pauses = [...machines].map((polls) => {
+    const [previous, latest] = upTo(polls, t).slice(-2);
     return previous === undefined || latest === undefined ? 0 : latest.t - previous.t;
   });
   return Math.max(header.observeEveryMs, ...pauses);

@@ -1,3 +1,4 @@
+import { groupedBy } from '../../../core/sequence.ts';
 import { roundToMicrosecond } from '../../../core/text/duration.ts';
 import type { History } from '../../../history/events.ts';
 import type { WorkloadFacts } from '../../../history/format/header.ts';
@@ -7,7 +8,7 @@ import type { Finding, Measure } from '../../verdict/measure.ts';
 import { eachFault } from '../history/each-fault.ts';
 import { injectedFaults, subjectOf } from '../history/injections.ts';
 import { type Probe, probesOf } from '../history/probes.ts';
-import { type Outage, outagesWithCauses } from './outage-causes.ts';
+import { type Outage, outagesOfWorkload, outagesWithCauses } from './outage-causes.ts';
 import { type Measured, outagesAfter, rtoFinding } from './rto-finding.ts';
 
 /** The recovery time (RTO) until every client is served again. */
@@ -100,14 +101,17 @@ function recoveryTimes(
     counts = () => true,
   }: RecoveryOptions = {},
 ): readonly Finding[] {
-  const sequences = [...Map.groupBy(probesOf(history, workload), sequenceOf)].flatMap(
+  const sequences = [...groupedBy(probesOf(history, workload), sequenceOf)].flatMap(
     ([name, probes]) =>
       name === undefined
         ? []
         : {
             name,
             isConsumer: probes.every(isReceive),
-            all: outagesWithCauses(history, workload, probes),
+            all:
+              probes === probesOf(history, workload)
+                ? outagesOfWorkload(history, workload)
+                : outagesWithCauses(history, workload, probes),
           },
   );
   const intervalMs: Measured['intervalMs'] = (from, until) =>

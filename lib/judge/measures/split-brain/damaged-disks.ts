@@ -1,3 +1,4 @@
+import { pollsBySystem } from '../../../history/polls.ts';
 import type { Finding, Measure } from '../../verdict/measure.ts';
 
 /** The resource that a machine reports in `holds` while it has the shared disk mounted. */
@@ -16,13 +17,13 @@ export const damagedDisks: Measure = {
   stalls: 'none',
   meaning: 'shared disks that the file system check or the database reported as damaged',
   of: ({ events }) =>
-    [...Map.groupBy(events.recorded('observation'), ({ event }) => event.system)]
-      .filter(([, polls]) => polls.some(({ event }) => event.holds?.includes(SHARED_DISK)))
-      .map(([system, polls]): Finding => {
+    [...pollsBySystem(events)]
+      .filter(([, { all }]) => all.some(({ holds }) => holds?.includes(SHARED_DISK)))
+      .map(([system, { all: polls }]): Finding => {
         const base = { subject: { system }, resolution: 0, evidence: [], note: '' };
-        const found = polls.find(({ event }) => 'damage' in event.state);
+        const found = polls.find(({ state }) => 'damage' in state);
         if (found !== undefined) {
-          const note = `${found.event.machine}: ${found.event.state['damage']}`;
+          const note = `${found.machine}: ${found.state['damage']}`;
           return { ...base, status: 'known', value: 1, evidence: [found.position], note };
         }
         return events

@@ -1,4 +1,5 @@
 import type { History } from '../../../history/events.ts';
+import { pollsBySystem } from '../../../history/polls.ts';
 import type { Finding, Measure, Subject } from '../../verdict/measure.ts';
 import { injectedFaults, subjectOf } from '../history/injections.ts';
 
@@ -45,9 +46,7 @@ function fencings(
   counts: (t: number) => boolean,
 ): readonly Finding[] {
   const all = events.recorded('fence').filter(({ event }) => event.power === 'off');
-  const canFence =
-    'bmcs' in header.topology.settings ||
-    events.of('observation').some(({ system }) => system === POWER_SWITCH);
+  const canFence = 'bmcs' in header.topology.settings || pollsBySystem(events).has(POWER_SWITCH);
   if (all.length === 0 && !canFence) return [];
   const cuts = all.filter(({ event }) => counts(event.t));
   const note = cuts

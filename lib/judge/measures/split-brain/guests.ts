@@ -119,8 +119,9 @@ const checkGuestPolls = (
   check: (visits: readonly GuestPoll[]) => CheckResult,
 ): readonly Finding[] =>
   checkDataModel(history, 'guests', visitSchema, (parsed) => {
-    const visits = parsed.flatMap(({ probe: { id, due, settledAt }, operation: { answer } }) =>
-      answer === undefined ? [] : [{ ...answer, id, due, settledAt }],
+    const visits = [...parsed].flatMap(
+      ({ probe: { id, due, settledAt }, operation: { answer } }) =>
+        answer === undefined ? [] : [{ ...answer, id, due, settledAt }],
     );
     return visits.some(({ running }) => running.length > 0)
       ? check(visits)

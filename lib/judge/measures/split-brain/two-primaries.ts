@@ -1,9 +1,10 @@
+import { groupedBy, type Sequence, sortedBy } from '../../../core/sequence.ts';
 import type { History } from '../../../history/events.ts';
 import { loadEndOf } from '../../../history/events.ts';
-import type { EventOf } from '../../../history/history.ts';
 import { coveredMs } from '../../../history/load-changes.ts';
+import { type Poll, pollsBySystem, type SystemPolls, upTo } from '../../../history/polls.ts';
 import type { Finding, Measure } from '../../verdict/measure.ts';
-import { firstSentFrom, type Probe, probesOf } from '../history/probes.ts';
+import { firstSentFrom, type Probe, probesOnSystem } from '../history/probes.ts';
 import { sharedAddressesIn } from './shared-addresses.ts';
 
 /**
@@ -24,25 +25,26 @@ export const twoPrimaries: Measure = {
   stalls: 'pause',
   meaning: 'duration of split brain: two machines acted as primary for separate groups of nodes',
   of: (history) => {
-    const systems = Map.groupBy(observations(history), ({ system }) => system);
     const steadyAt = history.events.of('steadiness')[0]?.t ?? 0;
-    const ofRoles = [...systems].map(([system, seen]): Finding => {
-      const roles = new Set(seen.map(({ role }) => role));
-      const writes = writesOf(history, system);
-      const facts = { seen, writes, history };
-      if (roles.has(UNKNOWN) && !roles.has('primary')) return rolesUnknown(system, facts);
-      const overlaps = overlapsIn(seen, writes);
-      // If a node's role is known only through its peers, it is unknown exactly while the node is
-      // cut off, which is when a split brain would occur.
-      const isUnseen = seen.some(
-        ({ t, indirect, role }) => indirect && role === UNKNOWN && t > steadyAt,
-      );
-      if (isUnseen && overlaps.length === 0) return rolesUnknown(system, facts);
-      const found = find(system, overlaps, history.header.observeEveryMs);
-      const notApplicable = whyNotApplicable(system, seen, history);
-      const harmless = whyHarmless(overlaps, facts);
-      return { ...found, ...(notApplicable && { notApplicable }), ...(harmless && { harmless }) };
-    });
+    const ofRoles = [...pollsBySystem(history.events)].map(
+      ([system, { all: seen, byMachine }]): Finding => {
+        const roles = new Set(seen.map(({ role }) => role));
+        const writes = writesOf(history, system);
+        const facts = { seen, byMachine, writes, history };
+        if (roles.has(UNKNOWN) && !roles.has('primary')) return rolesUnknown(system, facts);
+        const overlaps = overlapsIn(facts);
+        // If a node's role is known only through its peers, it is unknown exactly while the node is
+        // cut off, which is when a split brain would occur.
+        const isUnseen = seen.some(
+          ({ t, indirect, role }) => indirect && role === UNKNOWN && t > steadyAt,
+        );
+        if (isUnseen && overlaps.length === 0) return rolesUnknown(system, facts);
+        const found = find(system, overlaps, history.header.observeEveryMs);
+        const notApplicable = whyNotApplicable(system, facts);
+        const harmless = whyHarmless(overlaps, facts);
+        return { ...found, ...(notApplicable && { notApplicable }), ...(harmless && { harmless }) };
+      },
+    );
     return [...ofRoles, ...sharedAddressesIn(history)];
   },
 };
@@ -53,23 +55,20 @@ export const twoPrimaries: Measure = {
  */
 function whyNotApplicable(
   system: string,
-  seen: readonly Poll[],
-  { events }: History,
+  { seen, byMachine, history: { events } }: SystemFacts,
 ): string | undefined {
   if (!events.of('steadiness').some(({ steady }) => steady)) return undefined;
   const hasRoles = seen.some(({ role, holds = [] }) => role !== 'none' || holds.length > 0);
   if (!hasRoles) return `${system} has no primary`;
-  return new Set(seen.map(({ machine }) => machine)).size < 2
-    ? `${system} has only one node`
-    : undefined;
+  return byMachine.size < 2 ? `${system} has only one node` : undefined;
 }
 
 /** These operations show that a node serves, but cannot conflict with those of another. */
 const CHANGING_NOTHING: readonly string[] = ['receive', 'get', 'visit', 'connect', 'show'];
 
-interface SystemFacts {
-  readonly seen: readonly Poll[];
-  readonly writes: ReadonlyMap<string, readonly Probe[]>;
+interface SystemFacts extends Pick<SystemPolls, 'byMachine'> {
+  readonly seen: Sequence<Poll>;
+  readonly writes: ReadonlyMap<string, Sequence<Probe>>;
   readonly history: History;
 }
 
@@ -80,30 +79,29 @@ interface SystemFacts {
  */
 function whyHarmless(
   overlaps: readonly Overlap[],
-  { seen, writes, history }: SystemFacts,
+  { seen, byMachine, writes, history }: SystemFacts,
 ): string | undefined {
   if (overlaps.length === 0) return undefined;
   const finalAt = loadEndOf(history);
   const underLoad = overlaps.filter(({ from }) => from <= finalAt);
   if (underLoad.length === 0) return 'two nodes led only while they were restarted, without load';
   if (seen.some(({ managed }) => managed)) return undefined;
-  const lastPollAt = new Map(
-    seen.filter(({ t }) => t <= finalAt).map(({ machine, t }) => [machine, t]),
-  );
+  const lastPollAt = (machine: string): number =>
+    upTo(byMachine.get(machine) ?? [], finalAt).at(-1)?.t ?? 0;
   const isLeftOver = ({ periods }: Overlap): boolean =>
-    periods.every(({ machine, until }) => until.t >= (lastPollAt.get(machine) ?? 0));
+    periods.every(({ machine, until }) => until.t >= lastPollAt(machine));
   const bothWrote = ({ from, until, periods }: Overlap): boolean =>
-    periods.every(({ machine, until: last }) =>
-      writes
-        .get(machine)
-        ?.some(
+    periods.every(({ machine, until: last }) => {
+      const own = writes.get(machine) ?? [];
+      return own
+        .slice(firstSentFrom(own, from), firstSentFrom(own, until + 1))
+        .some(
           ({ f, invokedAt, settled, settledAt }) =>
             !CHANGING_NOTHING.includes(f) &&
-            from <= invokedAt &&
             invokedAt <= until &&
             (settledAt <= last.t || settled === last.position),
-        ),
-    );
+        );
+    });
   return underLoad.some((one) => isLeftOver(one) || bothWrote(one))
     ? undefined
     : 'the two primaries never took writes at the same time, and only one was left at the end';
@@ -128,20 +126,16 @@ function rolesUnknown(system: string, facts: SystemFacts): Finding {
  * Why unknown roles do not matter, if they do not. If two primaries both accepted writes, the data
  * shows it. The roles are needed only to detect a cluster that stays split.
  */
-function whyRolesAreNotNeeded({ seen, writes, history }: SystemFacts): string | undefined {
+function whyRolesAreNotNeeded({ byMachine, writes, history }: SystemFacts): string | undefined {
   const finalAt = loadEndOf(history);
-  const last = new Map(
-    seen.filter(({ t }) => t <= finalAt).map(({ machine, role }) => [machine, role]),
-  );
-  if (last.size < 2) return 'it has only one node';
+  const last = [...byMachine.values()].flatMap((polls) => upTo(polls, finalAt).at(-1)?.role ?? []);
+  if (last.length < 2) return 'it has only one node';
   if (writes.values().every((own) => own.every(({ f }) => CHANGING_NOTHING.includes(f))))
     return 'it took no writes';
-  return last.values().some((role) => role === UNKNOWN)
+  return last.includes(UNKNOWN)
     ? undefined
     : 'some roles were unknown for a time, but all were known at the end';
 }
-
-type Poll = EventOf<'observation'> & { readonly position: number };
 
 /** A time at which a machine is known to act as primary. */
 interface Evidence {
@@ -163,39 +157,36 @@ interface Overlap {
   readonly resource?: string;
 }
 
-const observations = ({ events }: History): readonly Poll[] =>
-  events.recorded('observation').map(({ event, position }) => ({ ...event, position }));
-
 /** A system's acknowledged writes, grouped by the acknowledging machine and sorted by send time. */
-function writesOf(history: History, system: string): ReadonlyMap<string, readonly Probe[]> {
-  const writes = history.header.workloads
-    .filter((workload) => workload.system === system)
-    .flatMap((workload) => probesOf(history, workload))
-    .filter(({ f, outcome }) => f !== 'read' && outcome === 'ok')
-    .sort((one, other) => one.invokedAt - other.invokedAt);
-  return Map.groupBy(writes, ({ machine }) => machine ?? '');
+function writesOf(history: History, system: string): ReadonlyMap<string, Sequence<Probe>> {
+  const writes = probesOnSystem(history, system).filter(
+    ({ f, outcome }) => f !== 'read' && outcome === 'ok',
+  );
+  return groupedBy(
+    sortedBy(writes, ({ invokedAt }) => invokedAt),
+    ({ machine }) => machine ?? '',
+  );
 }
 
 /**
  * If machines report the resources that they own, each resource counts as a separate primary role.
  * Writes are then not used, because a response does not identify the resource.
  */
-function overlapsIn(
-  seen: readonly Poll[],
-  writes: ReadonlyMap<string, readonly Probe[]>,
-): readonly Overlap[] {
-  const resources = new Set(seen.flatMap(({ holds = [] }) => holds));
-  if (resources.size === 0) return overlapsOf(primaryPeriodsOf(seen, writes));
+function overlapsIn({ seen, byMachine, writes }: SystemFacts): readonly Overlap[] {
+  const resources = new Set(Iterator.from(seen).flatMap(({ holds = [] }) => holds));
+  const machines = [...byMachine];
+  if (resources.size === 0)
+    return overlapsOf(
+      machines.flatMap(([machine, polls]) => primaryPeriodsOf(polls, writes.get(machine) ?? [])),
+    );
   return [...resources]
     .flatMap((resource) => {
-      const roles = seen.map((poll) => ({
+      const asRole = (poll: Poll): Poll => ({
         ...poll,
         role: poll.holds?.includes(resource) ? 'primary' : 'none',
-      }));
-      return overlapsOf(primaryPeriodsOf(roles, new Map())).map((overlap) => ({
-        ...overlap,
-        resource,
-      }));
+      });
+      const periods = machines.flatMap(([, polls]) => primaryPeriodsOf(polls.map(asRole), []));
+      return overlapsOf(periods).map((overlap) => ({ ...overlap, resource }));
     })
     .sort((one, other) => one.from - other.from);
 }
@@ -220,30 +211,29 @@ function find(system: string, overlaps: readonly Overlap[], resolution: number):
   };
 }
 
+/** The periods of one machine, from its polls and the writes that it acknowledged. */
 function primaryPeriodsOf(
-  seen: readonly Poll[],
-  writes: ReadonlyMap<string, readonly Probe[]>,
+  polls: Sequence<Poll>,
+  writes: Sequence<Probe>,
 ): readonly PrimaryPeriod[] {
-  const machines = Map.groupBy(seen, ({ machine }) => machine);
-  return [...machines].flatMap(([machine, polls]) => {
-    const periods: PrimaryPeriod[] = [];
-    const own = writes.get(machine) ?? [];
-    const all = sinceJoining(polls, own).map(untilSteppedDown(polls, own));
-    let previous: Poll | undefined;
-    for (const [index, now] of all.entries()) {
-      if (now.role === 'primary') {
-        const open = previous?.role === 'primary' ? periods.at(-1) : undefined;
-        const until = lastEvidence(now, all[index + 1]?.t ?? Number.POSITIVE_INFINITY, own);
-        if (open !== undefined && same(open.members, now.members)) {
-          periods[periods.length - 1] = { ...open, until };
-        } else {
-          periods.push({ machine, members: now.members, from: now, until });
-        }
-      }
-      previous = now;
-    }
-    return periods;
-  });
+  const all = sinceJoining(polls, writes).map(untilSteppedDown(polls, writes));
+  const periods: PrimaryPeriod[] = [];
+  let open: { readonly from: Poll; last: Poll } | undefined;
+  const close = (nextAt: number): void => {
+    if (open === undefined) return;
+    const { from, last } = open;
+    const until = lastEvidence(last, nextAt, writes);
+    periods.push({ machine: from.machine, members: from.members, from, until });
+    open = undefined;
+  };
+  for (const now of all) {
+    if (now.role !== 'primary' || !same(open?.from.members ?? [], now.members)) close(now.t);
+    if (now.role !== 'primary') continue;
+    open ??= { from: now, last: now };
+    open.last = now;
+  }
+  close(Number.POSITIVE_INFINITY);
+  return periods;
 }
 
 /**
@@ -251,7 +241,7 @@ function primaryPeriodsOf(
  * command makes it join. They are kept if it acknowledged a write in that time, or if it never
  * joins.
  */
-function sinceJoining(polls: readonly Poll[], [write]: readonly Probe[]): readonly Poll[] {
+function sinceJoining(polls: Sequence<Poll>, [write]: Sequence<Probe>): Sequence<Poll> {
   const alone = polls.findLast(({ joining, role }) => joining && role === 'primary');
   if (alone === undefined || polls.at(-1)?.joining) return polls;
   return write && write.settledAt <= alone.t ? polls : polls.filter(({ joining }) => !joining);
@@ -261,12 +251,13 @@ function sinceJoining(polls: readonly Poll[], [write]: readonly Probe[]): readon
  * Treats a node that reports stepping down as still primary, if it acknowledged a write between two
  * such polls.
  */
-function untilSteppedDown(polls: readonly Poll[], writes: readonly Probe[]): (poll: Poll) => Poll {
+function untilSteppedDown(polls: Sequence<Poll>, writes: Sequence<Probe>): (poll: Poll) => Poll {
   const series: Poll[][] = [];
-  for (const [index, poll] of polls.entries()) {
-    if (!poll.steppingDown) continue;
-    if (polls[index - 1]?.steppingDown) series.at(-1)?.push(poll);
-    else series.push([poll]);
+  let previous: Poll | undefined;
+  for (const poll of polls) {
+    if (poll.steppingDown && previous?.steppingDown) series.at(-1)?.push(poll);
+    else if (poll.steppingDown) series.push([poll]);
+    previous = poll;
   }
   const writing = series.filter((polls) => {
     const [from = 0, until = 0] = [polls[0]?.t, polls.at(-1)?.t];
@@ -274,14 +265,14 @@ function untilSteppedDown(polls: readonly Poll[], writes: readonly Probe[]): (po
       ({ f, settledAt }) => f !== 'receive' && settledAt > from && settledAt <= until,
     );
   });
-  const primary = new Set(writing.flat());
-  return (poll) => (primary.has(poll) ? { ...poll, role: 'primary' } : poll);
+  const primary = new Set(writing.flat().map(({ position }) => position));
+  return (poll) => (primary.has(poll.position) ? { ...poll, role: 'primary' } : poll);
 }
 
 /**
  * The latest write that was sent and acknowledged between two polls, or else the first poll itself.
  */
-function lastEvidence(poll: Poll, nextAt: number, writes: readonly Probe[]): Evidence {
+function lastEvidence(poll: Poll, nextAt: number, writes: Sequence<Probe>): Evidence {
   const until = firstSentFrom(writes, nextAt);
   const from = firstSentFrom(writes, poll.t);
   const last = writes.slice(from, until).findLast(({ settledAt }) => settledAt <= nextAt);
@@ -293,7 +284,12 @@ const same = (one: readonly string[], other: readonly string[]): boolean =>
 
 function overlapsOf(periods: readonly PrimaryPeriod[]): readonly Overlap[] {
   return periods
-    .flatMap((one, index) => periods.slice(index + 1).map((other) => [one, other] as const))
+    .flatMap((one, index) =>
+      periods
+        .slice(index + 1)
+        .filter((other) => one.from.t <= other.until.t && other.from.t <= one.until.t)
+        .map((other) => [one, other] as const),
+    )
     .filter(([one, other]) => one.machine !== other.machine)
     .filter(([one, other]) => !one.members.some((name) => other.members.includes(name)))
     .map((pair) => ({
@@ -301,6 +297,5 @@ function overlapsOf(periods: readonly PrimaryPeriod[]): readonly Overlap[] {
       until: Math.min(...pair.map(({ until }) => until.t)),
       periods: pair,
     }))
-    .filter(({ from, until }) => from <= until)
     .sort((one, other) => one.from - other.from);
 }

@@ -81,8 +81,7 @@ export const conditionsIn = ({ header, events }: History): readonly Gap[] =>
     ...header.workloads
       .filter(
         ({ name, vocabulary: dataModel }) =>
-          dataModel === 'objects' &&
-          Iterator.from(events.operations(name)).some(({ f }) => f === 'delete'),
+          dataModel === 'objects' && events.operations(name).some(({ f }) => f === 'delete'),
       )
       .map(({ name }) => `a later write of ${name} would hide a lost deletion of the same object`),
     // The BMCs take their login from the project, and so they accept a wrong one too.

@@ -6,6 +6,7 @@ import { programOutput } from '../../../core/run-program.ts';
 let runningClusters = 0;
 let granted = false;
 let hasShortPauses = false;
+let hasSmallHeap = false;
 
 /**
  * Gives the harness real-time priority (sched(7)) while a cluster is running. Otherwise its own
@@ -15,6 +16,7 @@ let hasShortPauses = false;
  */
 export function useRealTimePriority(): Disposable & { readonly granted: boolean } {
   runningClusters += 1;
+  if (hasSmallHeap) preferShortPauses();
   if (runningClusters === 1) granted = schedule('--rr', 1);
   return {
     granted,
@@ -57,18 +59,40 @@ export function useShortGcPauses(): void {
   // Finish any marking first: the flags must not change while threads are marking.
   collect();
   hasShortPauses = true;
-  setFlagsFromString('--semi-space-growth-factor=1');
+  preferShortPauses();
   setFlagsFromString('--no-parallel-scavenge');
-  // Compaction is most of the pause of a full collection.
-  setFlagsFromString('--no-compact');
   // Marking threads have the same real-time priority, and would take all CPUs from the cluster.
   setFlagsFromString('--no-concurrent-marking');
-  setFlagsFromString('--heap-growing-percent=300');
   // V8 mistakes a steady load for idleness, and runs a full collection at least every 100 s to free
   // memory. --no-memory-reducer works only at start-up.
   setFlagsFromString('--memory-reducer-gc-count=0');
   // A process that exits while this compiler waits for memory hangs forever: nodejs/node#54918.
   setFlagsFromString('--no-concurrent-sparkplug');
+}
+
+/**
+ * Gives up the short pauses until the next cluster starts. They let the heap grow to four times its
+ * contents, which is gigabytes for the history of a night. Does nothing while a cluster is measured.
+ */
+export function useSmallHeap(): void {
+  if (!hasShortPauses || runningClusters > 0) return;
+  collect();
+  hasSmallHeap = true;
+  setFlagsFromString('--semi-space-growth-factor=2');
+  setFlagsFromString('--compact');
+  // Objects that are created during incremental marking survive it, and judging creates billions.
+  setFlagsFromString('--no-incremental-marking');
+  setFlagsFromString('--heap-growing-percent=50');
+}
+
+/** The part of the short pauses that `useSmallHeap` gives up. */
+function preferShortPauses(): void {
+  hasSmallHeap = false;
+  setFlagsFromString('--semi-space-growth-factor=1');
+  // Compaction is most of the pause of a full collection.
+  setFlagsFromString('--no-compact');
+  setFlagsFromString('--incremental-marking');
+  setFlagsFromString('--heap-growing-percent=300');
 }
 
 /**

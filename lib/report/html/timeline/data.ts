@@ -1,4 +1,5 @@
 import { sum } from '../../../core/lists.ts';
+import { countBefore, numbersOf, type Sequence } from '../../../core/sequence.ts';
 import type { History } from '../../../history/events.ts';
 import type { WorkloadFacts } from '../../../history/format/header.ts';
 import { type Probe, probesOf } from '../../../judge/measures/history/probes.ts';
@@ -9,7 +10,7 @@ import { type MachineRow, machineRows } from './machine-rows.ts';
 import { type Operations, operationsOf } from './operations.ts';
 import { type PowerRow, powerRows } from './power-rows.ts';
 import { type Recovery, recoveriesOf } from './recoveries.ts';
-import { type Span, spansOf } from './spans.ts';
+import { type Sample, type Span, spansOf } from './spans.ts';
 
 export interface TimelineWorkload extends Buckets {
   readonly name: string;
@@ -124,7 +125,9 @@ function redundancyRows({ header, events }: History, shortestMs: number) {
     spans: spansOf(
       own
         .toSorted((one, other) => one.t - other.t)
-        .map(({ t, full, detail }) => ({ t, look: full ? 'full' : 'reduced', label: detail })),
+        .map(
+          ({ t, full, detail }): Sample => ({ t, look: full ? 'full' : 'reduced', label: detail }),
+        ),
       { everyMs: header.observeEveryMs, shortestMs },
     ),
   }));
@@ -158,39 +161,52 @@ export function bucketWidthMs(endMs: number, workloads: readonly WorkloadFacts[]
   return widthsMs.find(fits) ?? Math.ceil((endMs * valuesPerBucket) / BUDGET);
 }
 
-/** Counts and latencies of probes per bucket; extremes are kept, however wide the bucket. */
-export function bucketsOf(probes: readonly Probe[], endMs: number, bucketMs: number): Buckets {
-  const length = Math.floor(endMs / bucketMs) + 1;
-  const filled = Map.groupBy(probes, ({ due }) => Math.floor(due / bucketMs));
-  const all = Array.from({ length }, (_, i) => filled.get(i) ?? []);
-  const latencies = all.map(latenciesOf);
+/**
+ * Counts and latencies of probes per bucket; extremes are kept, however wide the bucket.
+ *
+ * @param probes in order of due time
+ */
+export function bucketsOf(probes: Sequence<Probe>, endMs: number, bucketMs: number): Buckets {
+  const startOf = (bucket: number): number =>
+    countBefore(probes, ({ due }) => Math.floor(due / bucketMs) < bucket);
+  const all = Array.from({ length: Math.floor(endMs / bucketMs) + 1 }, (_, i) =>
+    probes.slice(startOf(i), startOf(i + 1)),
+  );
+  const figures = all.map((bucket) => figuresOf([...bucket]));
   return {
-    ok: all.map((each) => count(each, 'ok')),
-    fail: all.map((each) => count(each, 'fail')),
-    info: all.map((each) => count(each, 'info') + count(each, 'open')),
-    p50: latencies.map((sorted) => nearestRank(sorted, 0.5)),
-    p99: latencies.map((sorted) => nearestRank(sorted, 0.99)),
-    max: latencies.map((sorted) => nearestRank(sorted, 1)),
+    ok: figures.map(({ ok }) => ok),
+    fail: figures.map(({ fail }) => fail),
+    info: figures.map(({ info }) => info),
+    p50: figures.map(({ p50 }) => p50),
+    p99: figures.map(({ p99 }) => p99),
+    max: figures.map(({ max }) => max),
     bad: badStretches(all),
   };
 }
 
-const count = (probes: readonly Probe[], wanted: Probe['outcome']): number =>
-  probes.filter(({ outcome }) => outcome === wanted).length;
-
-function latenciesOf(probes: readonly Probe[]): readonly number[] {
-  return probes
-    .filter(({ outcome }) => outcome === 'ok')
-    .map(({ due, settledAt }) => Math.round((settledAt - due) * 10) / 10)
-    .sort((one, other) => one - other);
-}
-
-function nearestRank(sorted: readonly number[], share: number): number | null {
-  return sorted[Math.ceil(sorted.length * share) - 1] ?? null;
+function figuresOf(probes: readonly Probe[]): {
+  [Key in Exclude<keyof Buckets, 'bad'>]: Buckets[Key][number];
+} {
+  const served = probes.filter(({ outcome }) => outcome === 'ok');
+  const fail = probes.filter(({ outcome }) => outcome === 'fail').length;
+  const latencies = numbersOf(
+    served,
+    ({ due, settledAt }) => Math.round((settledAt - due) * 10) / 10,
+  ).sort();
+  const nearestRank = (share: number): number | null =>
+    latencies[Math.ceil(latencies.length * share) - 1] ?? null;
+  return {
+    ok: served.length,
+    fail,
+    info: probes.length - served.length - fail,
+    p50: nearestRank(0.5),
+    p99: nearestRank(0.99),
+    max: nearestRank(1),
+  };
 }
 
 /** A bucket in which a client has no operation neither ends nor begins a stretch of failures. */
-function badStretches(buckets: readonly (readonly Probe[])[]): [number, number, number][] {
+function badStretches(buckets: readonly Sequence<Probe>[]): [number, number, number][] {
   const stretches: [number, number, number][] = [];
   const open = new Map<number, [number, number, number]>();
   for (const [i, probes] of buckets.entries()) {

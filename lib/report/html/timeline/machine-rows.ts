@@ -1,6 +1,8 @@
+import type { Sequence } from '../../../core/sequence.ts';
 import type { History } from '../../../history/events.ts';
 import type { Fact } from '../../../history/format/values.ts';
 import type { EventOf } from '../../../history/history.ts';
+import { pollsBySystem } from '../../../history/polls.ts';
 import { type Span, spansOf } from './spans.ts';
 
 /** The state that one system reported on one machine, over time. */
@@ -17,19 +19,14 @@ const STATE_WORDS = 12;
 
 /** One row for each machine and system, in the order of the topology. */
 export function machineRows({ header, events }: History, shortestMs: number): MachineRow[] {
-  const observations = events.of('observation');
-  const place = ({ machine }: Observation) => header.topology.machines.indexOf(machine);
-  return [...Map.groupBy(observations, ({ system }) => system)].flatMap(([system, own]) => {
+  const placeOf = (machine: string): number => header.topology.machines.indexOf(machine);
+  return [...pollsBySystem(events)].flatMap(([system, { all: own, byMachine }]) => {
     const words: Words = {
-      states: stateWords(own),
-      machines: new Set(header.topology.machines),
+      states: stateWords(own, header.topology.machines),
       hasRoles: own.some(({ role }) => role === 'primary' || role === 'replica'),
     };
-    const rows = Map.groupBy(
-      own.toSorted((one, other) => place(one) - place(other) || one.t - other.t),
-      ({ machine }) => machine,
-    );
-    return [...rows].map(([machine, seen]) => ({
+    const rows = [...byMachine].sort(([one], [other]) => placeOf(one) - placeOf(other));
+    return rows.map(([machine, seen]) => ({
       system,
       machine,
       spans: spansOf(
@@ -41,9 +38,8 @@ export function machineRows({ header, events }: History, shortestMs: number): Ma
 }
 
 interface Words {
-  /** Names of the fields that describe a machine's state. */
-  readonly states: ReadonlySet<string>;
-  readonly machines: ReadonlySet<string>;
+  /** The fields that describe a machine's state, each with the text for each of its values. */
+  readonly states: ReadonlyMap<string, ReadonlyMap<Fact, string>>;
   /** Whether there is any role in this system. */
   readonly hasRoles: boolean;
 }
@@ -55,30 +51,37 @@ function look({ reachable, role }: Observation, { hasRoles }: Words): Span['look
 }
 
 /** `primary, Synced`: the role, then the product's own state names, each once. */
-function label({ reachable, role, state }: Observation, words: Words): string {
+function label({ reachable, role, state }: Observation, { states, hasRoles }: Words): string {
   if (!reachable) return 'unreachable';
-  const reported = Object.entries(state).flatMap(([name, fact]) =>
-    words.states.has(name) && typeof fact === 'string' && fact !== ''
-      ? [stateText(name, fact, words)]
-      : [],
-  );
-  const shownRole = words.hasRoles ? (role === 'none' ? 'no role' : role) : 'reachable';
-  const others = reported.filter((word) => word.toLowerCase() !== shownRole.toLowerCase());
-  return [shownRole, ...new Set(others)].join(', ');
+  const shownRole = hasRoles ? (role === 'none' ? 'no role' : role) : 'reachable';
+  const shown = [shownRole];
+  for (const name of Object.keys(state)) {
+    const text = states.get(name)?.get(state[name] ?? null);
+    if (text && text.toLowerCase() !== shownRole.toLowerCase() && !shown.includes(text))
+      shown.push(text);
+  }
+  return shown.join(', ');
+}
+
+function stateWords(
+  observations: Sequence<Observation>,
+  machines: readonly string[],
+): Words['states'] {
+  const values = new Map<string, Map<Fact, string>>();
+  for (const { state } of observations)
+    for (const name of Object.keys(state)) {
+      const fact = state[name];
+      if (typeof fact !== 'string' || name === 'version') continue;
+      const seen = values.getOrInsertComputed(name, () => new Map());
+      if (seen.size <= STATE_WORDS && !seen.has(fact))
+        seen.set(fact, stateText(name, fact, machines));
+    }
+  return new Map([...values].filter(([, seen]) => seen.size <= STATE_WORDS));
 }
 
 /** A list of machines is prefixed with the name of its field, because it is unclear without one. */
-function stateText(name: string, fact: string, { machines }: Words): string {
+function stateText(name: string, fact: string, machines: readonly string[]): string {
   const listed = new Set(fact.split(' '));
-  if (![...listed].every((word) => machines.has(word))) return fact;
-  return `${name} ${listed.size === machines.size ? 'all' : [...listed].join(' ')}`;
-}
-
-function stateWords(observations: readonly Observation[]): ReadonlySet<string> {
-  const values = new Map<string, Set<Fact>>();
-  for (const [name, fact] of observations.flatMap(({ state }) => Object.entries(state))) {
-    if (typeof fact !== 'string' || name === 'version') continue;
-    values.set(name, (values.get(name) ?? new Set()).add(fact));
-  }
-  return new Set([...values].filter(([, seen]) => seen.size <= STATE_WORDS).map(([name]) => name));
+  if (![...listed].every((word) => machines.includes(word))) return fact;
+  return `${name} ${listed.size === machines.length ? 'all' : [...listed].join(' ')}`;
 }

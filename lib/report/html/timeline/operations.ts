@@ -1,3 +1,4 @@
+import type { Sequence } from '../../../core/sequence.ts';
 import type { Probe } from '../../../judge/measures/history/probes.ts';
 
 /**
@@ -42,7 +43,7 @@ const WORDS = 400;
  * At most `budget` operations, in order of due time. If there are more, each stretch of time keeps
  * its slowest success and its first operation that was not served in time.
  */
-export function operationsOf(probes: readonly Probe[], budget: number): Operations {
+export function operationsOf(probes: Sequence<Probe>, budget: number): Operations {
   const kept = probes.length <= budget ? probes : extremesOf(probes, Math.floor(budget / 2));
   const numbers = new Map<string, number>();
   const wordNumber: NumberOf = (word, most = Number.POSITIVE_INFINITY) => {
@@ -53,7 +54,7 @@ export function operationsOf(probes: readonly Probe[], budget: number): Operatio
     numbers.set(word, numbers.size);
     return numbers.size - 1;
   };
-  const rows = kept.map((probe) => rowOf(probe, wordNumber));
+  const rows = Array.from(kept, (probe) => rowOf(probe, wordNumber));
   return { rows, words: [...numbers.keys()], total: probes.length };
 }
 
@@ -75,8 +76,8 @@ function rowOf(probe: Probe, wordNumber: NumberOf): OperationRow {
   ];
 }
 
-function extremesOf(probes: readonly Probe[], stretches: number): readonly Probe[] {
-  const first = probes[0]?.due ?? 0;
+function extremesOf(probes: Sequence<Probe>, stretches: number): Sequence<Probe> {
+  const first = probes.at(0)?.due ?? 0;
   const length = ((probes.at(-1)?.due ?? 0) - first) / stretches || 1;
   const slowest = new Map<number, Probe>();
   const bad = new Map<number, Probe>();

@@ -1,3 +1,5 @@
+import type { Sequence } from '../../../core/sequence.ts';
+
 /** How a stretch is drawn. */
 type Look =
   | 'primary'
@@ -31,10 +33,10 @@ export interface SpanOptions {
 const SILENCE_MS = 5_000;
 
 /** Joins consecutive samples with the same label. Each sample holds until the next one. */
-export function spansOf(samples: readonly Sample[], options: SpanOptions): readonly Span[] {
+export function spansOf(samples: Sequence<Sample>, options: SpanOptions): readonly Span[] {
   const silenceMs = Math.max(SILENCE_MS, 3 * options.everyMs);
   const each = samples.map(({ t, look, label }, i) => {
-    const next = samples[i + 1]?.t ?? Number.POSITIVE_INFINITY;
+    const next = samples.at(i + 1)?.t ?? Number.POSITIVE_INFINITY;
     return { from: t, to: next - t > silenceMs ? t + options.everyMs : next, look, label };
   });
   const spans = join(each, (last, next) => last.label === next.label);
@@ -47,7 +49,7 @@ function isBrief({ from, to, look }: Span, { shortestMs }: SpanOptions): boolean
 }
 
 /** Extends a span over the next one if they touch and `absorbs` allows it. */
-function join(spans: readonly Span[], absorbs: (last: Span, next: Span) => boolean): Span[] {
+function join(spans: Iterable<Span>, absorbs: (last: Span, next: Span) => boolean): Span[] {
   const joined: Span[] = [];
   for (const next of spans) {
     const last = joined.at(-1);

@@ -1,4 +1,5 @@
 import * as fc from 'fast-check';
+import type { ElementRange } from '../../../../history/set-reads.ts';
 import type { Add, FinalRead, Read, SetHistory } from '../types.ts';
 
 const machines = ['a', 'b', 'c'] as const;
@@ -11,10 +12,18 @@ const span = fc.record({ start: tens(20), takes: tens(12), effect: fc.nat(120) }
 export function anyHistory(): fc.Arbitrary<SetHistory> {
   const value = fc.integer({ min: -2, max: 40 });
   const elements = fc.array(value, { maxLength: 40 });
+  const within = fc.option(
+    fc.subarray<ElementRange>([
+      [0, 10],
+      [10, 15],
+      [30, 50],
+    ]),
+    { nil: undefined, freq: 2 },
+  );
   return fc
     .record({
       adds: fc.array(fc.record({ value, outcome, span }), { maxLength: 45 }),
-      reads: fc.array(fc.record({ elements, span }), { maxLength: 8 }),
+      reads: fc.array(fc.record({ elements, span, within }), { maxLength: 8 }),
       finalReads: fc.array(
         fc.record({
           elements,
@@ -26,7 +35,12 @@ export function anyHistory(): fc.Arbitrary<SetHistory> {
     })
     .map(({ adds, reads, finalReads }) => ({
       adds: adds.map((add, id) => ({ id, value: add.value, outcome: add.outcome, ...times(add) })),
-      reads: reads.map((read, id) => ({ id, elements: read.elements, ...times(read) })),
+      reads: reads.map((read, id) => ({
+        id,
+        within: read.within,
+        elements: read.elements.filter((element) => covers(read, element)),
+        ...times(read),
+      })),
       finalReads: finalReads.map((read, evidence) => ({ ...read, evidence })),
     }));
 }
@@ -67,6 +81,9 @@ export function correctHistory(): fc.Arbitrary<SetHistory> {
       };
     });
 }
+
+export const covers = ({ within }: Pick<Read, 'within'>, value: number): boolean =>
+  within?.some(([from, until]) => from <= value && value < until) ?? true;
 
 interface Span {
   readonly start: number;

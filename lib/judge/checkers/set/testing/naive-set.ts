@@ -1,5 +1,6 @@
 import { sum } from '../../../../core/lists.ts';
 import type { Add, Read, SetHistory } from '../types.ts';
+import { covers } from './arbitrary-set.ts';
 
 /** A slow reference implementation that follows the definitions of the checker and the measures literally. */
 export function naiveCounts({ adds, reads, finalReads }: SetHistory) {
@@ -10,7 +11,7 @@ export function naiveCounts({ adds, reads, finalReads }: SetHistory) {
   const finals = finalReads.map(({ elements }) => new Set(Array.from(elements)));
   const inAll = (value: number) => finals.every((held) => held.has(value));
   const lost = finals.length === 0 ? [] : [...acknowledged].filter((value) => !inAll(value));
-  const ordered = reads.toSorted(
+  const ordered = [...reads].sort(
     (one, other) =>
       one.invokedAt - other.invokedAt || one.settledAt - other.settledAt || one.id - other.id,
   );
@@ -24,12 +25,15 @@ export function naiveCounts({ adds, reads, finalReads }: SetHistory) {
     finals.length > 0 ? inAll(value) : final !== undefined && holds(final, value);
   const stable = [...possible].filter(isPresentAtEnd);
   const flickers = stable.map((value) => {
-    const gone = ordered.map((read) => seenBefore(read.invokedAt, value) && !holds(read, value));
+    const gone = ordered
+      .filter((read) => covers(read, value))
+      .map((read) => seenBefore(read.invokedAt, value) && !holds(read, value));
     return gone.filter((absent, at) => absent && gone[at - 1] !== true).length;
   });
   const missing = ordered.map((read) =>
     [...acknowledged].filter(
-      (value) => acknowledgedBefore(read.invokedAt, value) && !holds(read, value),
+      (value) =>
+        covers(read, value) && acknowledgedBefore(read.invokedAt, value) && !holds(read, value),
     ),
   );
   const allReads = [...reads, ...finalReads].map(({ elements }) => Array.from(elements));
