@@ -3,8 +3,9 @@
  *
  *   ledger --port PORT --file FILE --flush yes|no|direct
  *
- * `add 7` returns `ok 7` or `error <why>`. `all` returns one element per line and then `end`. A
- * line that was cut off (it has no line break) does not count as an element.
+ * `add 7` returns `ok 7` or `error <why>`. `all` returns one element per line and then `end`.
+ * `range 5 10` does the same for the elements 5 to 9. A line that was cut off (it has no line break)
+ * does not count as an element.
  *
  * `direct` writes like a database log: with O_DIRECT, into a preallocated file. It never flushes.
  */
@@ -93,34 +94,45 @@ static void add(int to, const char *number) {
   say(to, text, length);
 }
 
-static size_t without_zeroes(char *text, size_t length) {
-  size_t kept = 0;
-  for (size_t place = 0; place < length; place++)
-    if (text[place] != '\0') text[kept++] = text[place];
-  return kept;
-}
-
-/* Sends everything up to the last line break. */
-static void tell_all(int to) {
-  char text[1 << 16];
+/* Sends each whole line. With `range`, it sends only the numbers from range[0] on that are below range[1]. */
+static void send_elements(int to, const long *range) {
+  char stored[1 << 16];
+  char found[sizeof stored + LINE_BYTES];
+  char line[LINE_BYTES];
+  size_t in_line = 0;
   off_t place = 0;
   off_t end = lseek(file, 0, SEEK_END);
-  char last = '\n';
   if (direct >= 0 && end > (sectors_full + 1) * SECTOR) end = (sectors_full + 1) * SECTOR;
-  while (end > 0 && pread(file, &last, 1, end - 1) == 1 && last != '\n') end -= 1;
   while (place < end) {
-    size_t wanted = (size_t)(end - place) < sizeof text ? (size_t)(end - place) : sizeof text;
-    ssize_t got = pread(file, text, wanted, place);
+    size_t wanted = (size_t)(end - place) < sizeof stored ? (size_t)(end - place) : sizeof stored;
+    ssize_t got = pread(file, stored, wanted, place);
+    size_t length = 0;
     if (got <= 0) break;
-    say(to, text, without_zeroes(text, got));
+    for (ssize_t at = 0; at < got; at++) {
+      if (stored[at] != '\n') {
+        if (stored[at] != '\0' && in_line < LINE_BYTES - 1) line[in_line++] = stored[at];
+        continue;
+      }
+      line[in_line] = '\0';
+      long number = strtol(line, NULL, 10);
+      line[in_line++] = '\n';
+      if (range == NULL || (range[0] <= number && number < range[1])) {
+        memcpy(found + length, line, in_line);
+        length += in_line;
+      }
+      in_line = 0;
+    }
+    say(to, found, length);
     place += got;
   }
   say(to, "end\n", 4);
 }
 
 static void answer(int to, char *line) {
+  long range[2];
   if (strncmp(line, "add ", 4) == 0) add(to, line + 4);
-  else if (strcmp(line, "all") == 0) tell_all(to);
+  else if (strcmp(line, "all") == 0) send_elements(to, NULL);
+  else if (sscanf(line, "range %ld %ld", &range[0], &range[1]) == 2) send_elements(to, range);
   else say(to, "error no such request\n", 22);
 }
 

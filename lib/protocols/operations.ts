@@ -1,5 +1,6 @@
 import { messageOf, UsageError } from '../core/errors/errors.ts';
 import type { Json } from '../history/format/values.ts';
+import type { ElementRange } from '../history/set-reads.ts';
 import type { Operation, WorkloadSettings } from '../model/scenario/system.ts';
 import type { Members } from './members.ts';
 import type { Execute } from './session.ts';
@@ -7,16 +8,31 @@ import type { Execute } from './session.ts';
 /** The commands that the data model `set` needs. */
 export interface SetCommands<C> {
   add(connection: C, element: number): Promise<unknown>;
-  read(connection: C): Promise<readonly number[]>;
+  /** Without a range, it returns all elements. */
+  read(connection: C, range?: ElementRange): Promise<readonly number[]>;
 }
 
 export const setOperations =
   <C>({ add, read }: SetCommands<C>): Execute<C> =>
   async (connection, { f, value }) => {
-    if (f === 'read') return [...(await read(connection))];
+    if (f === 'read') return readRanges(value, (range) => read(connection, range));
     await add(connection, Number(value));
     return undefined;
   };
+
+/** The result of a set's operation `read`. Its value is a list of ranges, or null for the whole set. */
+export async function readRanges(
+  value: Json,
+  read: (range?: ElementRange) => Promise<readonly number[]>,
+): Promise<number[]> {
+  if (!Array.isArray(value)) return [...(await read())];
+  let elements: number[] = [];
+  for (const range of value) {
+    const [from, until] = [range].flat();
+    elements = elements.concat(await read([Number(from), Number(until)]));
+  }
+  return elements;
+}
 
 /** The commands that the data model `register` needs. A register that was never written is null. */
 export interface RegisterCommands<C> {

@@ -8,15 +8,15 @@ export const setOptions = loadOptions.extend({
     .int()
     .exactOptional()
     .describe(
-      'Every nth operation reads the whole set instead. With 0, it is read only at the end. Default: 499 for set, 0 for projects.',
+      'Every nth operation reads the set instead, or parts of it once it has 20,000 elements. With 0, it is read only at the end. Default: 499 for set, 0 for projects.',
     ),
 });
 
 /**
- * Adds unique numbers to one set, and occasionally reads all of it. Every acknowledged number must
- * be in every later read, and in the set at the end.
+ * Adds unique numbers to one set, and occasionally reads it. Every acknowledged number must be in
+ * every later read that covers it, and in the set at the end.
  *
- * By default there is one read every 5 s, because a read returns the whole set.
+ * By default there is one read every 5 s, because a read returns up to 20,000 elements.
  */
 export const set = recipe({ word: 'set', options: setOptions, make: adds });
 

@@ -192,6 +192,11 @@ export interface DataModel {
    * that a server allows.
    */
   readonly disconnectsAfterLoad?: true;
+  /**
+   * For a set: set if a `read` whose value is a list of ranges `[from, until]` returns only the
+   * elements in them. Without it, the size of the set is limited.
+   */
+  readonly readsRanges?: true;
   /** The options of its workload if the user names none, for a system that the usual ones do not suit. */
   readonly usualLoad?: Readonly<Record<string, number>>;
   /** Creates what the operations need (a table, a queue), once, on the formed cluster. */

@@ -71,6 +71,12 @@ export interface BegunChange {
 /** How many messages a consumer fetches before it acknowledges them. */
 export const RECEIVE_BATCH = 10;
 
+/** The ranges that a read of a set asks for begin and end at multiples of this. */
+export const SEGMENT_ELEMENTS = 5_000;
+
+/** The number of the segment in which an element of a set lies. */
+export const segmentOf = (element: number): number => Math.floor(element / SEGMENT_ELEMENTS);
+
 /** Whether an operation is that of a queue's consumer. */
 export const isReceive = ({ f }: Pick<Operation, 'f'>): boolean => f === 'receive';
 

@@ -16,6 +16,7 @@ import { LoginRefused } from '../members.ts';
 import { firstOf } from '../servers.ts';
 import { DAMAGED, expectInventory, filled, INTACT } from '../testing/bulk.ts';
 import { relayTo } from '../testing/relay.ts';
+import { expectRangesRead } from '../testing/set-ranges.ts';
 import { classify } from './errors.ts';
 import { type EtcdOptions, etcdConnector, etcdSystem } from './system.ts';
 
@@ -78,12 +79,15 @@ test('a write whose answer is lost is unknown, and one that fails has not happen
 
   const how = { clock: monotonicClock, clientIndex: 0, timeoutMs: 10_000, settings: {} };
   await using client = setWith({}, relay.members).open(machines, how);
-  relay.swallowAnswerTo(/set\/1/);
+  relay.swallowAnswerTo(/set\/0+1/);
   expect(await client.invoke({ f: 'add', value: 1 })).toMatchObject({ type: 'info' });
   for (const value of [2, 2])
     expect(await client.invoke({ f: 'add', value })).toMatchObject({ type: 'ok' });
   expect(relay.matches()).toBe(1);
   for (const machine of machines) expect(await setWith({}).readAll?.(machine)).toEqual([1, 2, 2]);
+
+  await using other = setWith({ prefix: '/ranges/' }).open(machines, how);
+  await expectRangesRead(other);
 
   await bulkDataIsReadBack({ machines, members }, options);
 

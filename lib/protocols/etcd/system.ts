@@ -46,6 +46,8 @@ export function etcdSystem(members: Members, options: EtcdOptions): ProtocolSyst
   const { use, logIn, watch, open } = connector;
   const keyOf = (rest: string): Buffer => Buffer.from(`${prefix}${rest}`);
   const probe = { key: keyOf('probe') };
+  // Keys are sorted as text, so a range of elements needs numbers of one length.
+  const elementKey = (element: number): Buffer => keyOf(`set/${String(element).padStart(10, '0')}`);
   // `0` is the character after `/`.
   const wholeSet = { key: keyOf('set/'), range_end: keyOf('set0'), keys_only: true };
   /** Lists each element once for each write. A key's version counts its writes, and so shows a duplicate. */
@@ -109,10 +111,17 @@ export function etcdSystem(members: Members, options: EtcdOptions): ProtocolSyst
       set: {
         ...modelOf(
           setOperations({
-            add: ({ kv }, element) => kv.put({ key: keyOf(`set/${element}`) }),
-            read: ({ kv }) => kv.range(wholeSet).then(elementsIn),
+            add: ({ kv }, element) => kv.put({ key: elementKey(element) }),
+            read: ({ kv }, range) =>
+              kv
+                .range({
+                  ...wholeSet,
+                  ...(range && { key: elementKey(range[0]), range_end: elementKey(range[1]) }),
+                })
+                .then(elementsIn),
           }),
         ),
+        readsRanges: true,
         readAll: (machine) => onCaughtUp(machine, readInPages),
       },
       register: modelOf(registerOperations(registersAt((key) => keyOf(`register/${key}`)))),

@@ -1,4 +1,5 @@
 import type { Collection, CollectionOptions } from 'mongodb';
+import type { ElementRange } from '../../history/set-reads.ts';
 import type { Host } from '../../model/cluster/machine.ts';
 import type { DataModel } from '../../model/scenario/system.ts';
 import {
@@ -27,7 +28,8 @@ export function mongodbDataModels(cluster: MongoCluster): Record<'set' | 'regist
   const { members, connector, database, known } = cluster;
   const collection = ({ client }: Mongo, name: string, options?: CollectionOptions): Documents =>
     client.db(database).collection(name, options);
-  const read = (mongo: Mongo) => setCommands.read(collection(mongo, ELEMENTS));
+  const read = (mongo: Mongo, range?: ElementRange) =>
+    setCommands.read(collection(mongo, ELEMENTS), range);
   const setOf = (machine: string) => known.get(machine)?.setName;
   const greet = async (mongo: Mongo, server: Server): Promise<Server> => {
     const { me } = await assertWritable(mongo);
@@ -36,7 +38,7 @@ export function mongodbDataModels(cluster: MongoCluster): Record<'set' | 'regist
   const onSet = setOperations<Mongo>({
     add: (mongo, element) => setCommands.add(collection(mongo, ELEMENTS), element),
     // On a direct connection, a primary that has stepped down would still answer.
-    read: (mongo) => assertWritable(mongo).then(() => read(mongo)),
+    read: (mongo, range) => assertWritable(mongo).then(() => read(mongo, range)),
   });
   const onRegisters: Execute<Mongo> = (mongo, operation) => {
     // A single server has no such read concern, and needs none.
@@ -56,6 +58,7 @@ export function mongodbDataModels(cluster: MongoCluster): Record<'set' | 'regist
     set: {
       notApplicable: { duplicates: 'the _id index rejects a duplicate element' },
       disconnectsAfterLoad: true,
+      readsRanges: true,
       prepare: async (machines) => {
         shards = await prepare(ELEMENTS, firstOf(machines), cluster);
       },
@@ -83,9 +86,9 @@ type Documents = Collection<{ _id: number; value?: number }>;
 
 const setCommands: SetCommands<Documents> = {
   add: (elements, _id) => elements.insertOne({ _id }),
-  read: (elements) =>
+  read: (elements, range) =>
     elements
-      .find({}, { batchSize: PAGE_ELEMENTS })
+      .find(range ? { _id: { $gte: range[0], $lt: range[1] } } : {}, { batchSize: PAGE_ELEMENTS })
       .sort({ _id: 1 })
       .map(({ _id }) => _id)
       .toArray(),

@@ -7,6 +7,7 @@ import { LoginRefused } from '../members.ts';
 import { firstOf, serverOn } from '../servers.ts';
 import { DAMAGED, expectInventory, filled, INTACT } from '../testing/bulk.ts';
 import { relayTo } from '../testing/relay.ts';
+import { expectRangesRead } from '../testing/set-ranges.ts';
 import type { MongodbOptions } from './options.ts';
 import { mongodb } from './protocol.ts';
 import { mongoConnector, mongodbSystem } from './system.ts';
@@ -101,6 +102,13 @@ test('a lost answer, a lagging member, missing rights and a refused workload giv
   });
   await placed.prepare(machines, {});
   expect(await placed.readAll(two)).toEqual([]);
+  await using reader = placed.open(machines, {
+    clock,
+    clientIndex: 0,
+    timeoutMs: 10_000,
+    settings: {},
+  });
+  await expectRangesRead(reader);
 
   const bulk = await filled(placed.bulk, machines);
   expect(await bulk.compare(two)).toEqual(INTACT);

@@ -12,6 +12,7 @@ import type { DataModel } from '../../model/scenario/system.ts';
 import { serverOn } from '../servers.ts';
 import { DAMAGED, expectInventory, filled, INTACT } from '../testing/bulk.ts';
 import { relayTo } from '../testing/relay.ts';
+import { expectRangesRead } from '../testing/set-ranges.ts';
 import { sqlAccountOf } from './account.ts';
 import { mysqlSystem } from './system.ts';
 
@@ -144,6 +145,8 @@ test('clients and final reads of several primaries report only what is known', a
   expect(await adder.invoke({ f: 'add', value: 1 })).toMatchObject({ type: 'info' });
   expect(relay.matches()).toBe(1);
   expect(await limited.set.readAll?.(on('db3'))).toEqual([1]);
+  await expectRangesRead(adder);
+  await ask('db1', 'DELETE FROM blackstart.elements WHERE element > 1');
 
   // A conflict is retried or fails, and nothing is applied twice.
   await using first = lists.open(machines, how);

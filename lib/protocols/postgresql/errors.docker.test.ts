@@ -10,6 +10,7 @@ import { firstOf, serverOn } from '../servers.ts';
 import type { Sql } from '../sql/access.ts';
 import { DAMAGED, expectInventory, filled, INTACT } from '../testing/bulk.ts';
 import { relayTo } from '../testing/relay.ts';
+import { expectRangesRead } from '../testing/set-ranges.ts';
 import { postgresqlConnector } from './connection.ts';
 import { classify } from './errors.ts';
 import type { PostgresqlOptions } from './options.ts';
@@ -207,6 +208,7 @@ async function lagIsNoLoss({ members, machines, primary, standby, ask }: Cluster
     `INSERT INTO blackstart_elements SELECT generate_series(3, ${PAGE_ELEMENTS + 1})`,
   );
   expect(await set.readAll(primary)).toHaveLength(PAGE_ELEMENTS + 1);
+  await expectRangesRead(client);
   await ask(primary, 'DROP TABLE blackstart_elements');
   expect(await set.readAll(primary)).toEqual([]);
 }

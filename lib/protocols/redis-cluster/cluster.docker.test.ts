@@ -13,6 +13,7 @@ import { nodeAt, redisSystem } from '../redis/system.ts';
 import { firstOf } from '../servers.ts';
 import { DAMAGED, filled, INTACT } from '../testing/bulk.ts';
 import { relayTo } from '../testing/relay.ts';
+import { expectRangesRead } from '../testing/set-ranges.ts';
 import { fetchLayout, findShardKeys, ownerOf, type Peer } from './layout.ts';
 import { routerOf } from './router.ts';
 import { clusterSystem } from './system.ts';
@@ -124,6 +125,7 @@ test(
       await expect
         .poll(async () => (await set?.readAll?.(machine))?.toSorted(), { timeout: 30_000 })
         .toEqual([1, 2, 3, 4, 5, 6, 7]);
+    await expectRangesRead(client);
 
     const naming = (option: string) => ({ code: 'USAGE', hint: expect.stringContaining(option) });
     await expect(register?.prepare(machines, { keys: 2 })).rejects.toMatchObject(naming('keys: 3'));

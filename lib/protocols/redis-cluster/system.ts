@@ -70,6 +70,8 @@ export function clusterSystem(
     const { open } = routerOf(members, driver, firstOf(machines));
     return keys.map(({ key, slot }) => open(slot, how, operationsAt(key)));
   };
+  const sets = new Map<string, Execute<Connection>>();
+  const sharedSetAt = (key: string): Execute<Connection> => sets.getOrInsertComputed(key, setAt);
   const catchUp = async (machine: Machine): Promise<void> => {
     const connection = await driver.connect(serverOn(nodes, machine), machine, CONNECT_WITHIN_MS);
     await awaitCaughtUp(machine, connection, {
@@ -101,8 +103,9 @@ export function clusterSystem(
     bulk: clusterBulk(members, driver, user),
     dataModels: {
       set: {
+        readsRanges: true,
         prepare: (machines) => prepare(machines, 'RPUSH', TRIAL_KEY, 0),
-        open: (machines, how) => setClient(openShards(machines, how, setAt), how.clientIndex),
+        open: (machines, how) => setClient(openShards(machines, how, sharedSetAt), how.clientIndex),
         readAll: async (machine) => {
           if (isInfoHidden) throw new Error(`${user} may not run INFO`);
           const node = serverOn(nodes, machine);

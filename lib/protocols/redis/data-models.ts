@@ -1,5 +1,6 @@
 import type { Machine } from '../../model/cluster/machine.ts';
 import type { DataModel } from '../../model/scenario/system.ts';
+import { SEGMENT_ELEMENTS, segmentOf } from '../../model/scenario/workload.ts';
 import { inPages, PAGE_ELEMENTS } from '../final-read.ts';
 import { registerOperations, setOperations } from '../operations.ts';
 import type { Execute } from '../session.ts';
@@ -14,18 +15,49 @@ const READ_WITHIN_MS = 10_000;
  * The `set` data model, stored as a list: add is RPUSH, read is one LRANGE. A Redis set would hide
  * an element that is written twice; a list shows it.
  */
-export const redisSet = (access: RedisAccess): DataModel => ({
-  prepare: async () => undefined,
-  open: (machines, options) => access.open(machines, options, setAt(KEY)),
-  readAll: (machine) => readAll(machine, access),
-});
+export function redisSet(access: RedisAccess): DataModel {
+  const operations = setAt(KEY);
+  return {
+    readsRanges: true,
+    prepare: async () => undefined,
+    open: (machines, options) => access.open(machines, options, operations),
+    readAll: (machine) => readAll(machine, access),
+  };
+}
 
-/** The operations on the list at a key. */
-export const setAt = (key: string): Execute<Connection> =>
-  setOperations({
-    add: ({ call }, element) => call('RPUSH', key, element),
-    read: async ({ call }) => texts(await call('LRANGE', key, 0, -1)).map(Number),
+/**
+ * The operations on the list at a key. All its clients must share them.
+ *
+ * A list is read by index, not by value. So this notes at which indexes the elements of each segment
+ * were written or seen. An element keeps its index on every node that has it.
+ */
+export function setAt(key: string): Execute<Connection> {
+  const indexes = new Map<number, { first: number; last: number }>();
+  const note = (element: number, index: number): void => {
+    const span = indexes.getOrInsert(segmentOf(element), { first: index, last: index });
+    span.first = Math.min(span.first, index);
+    span.last = Math.max(span.last, index);
+  };
+  const readList = async ({ call }: Connection, first: number, last: number): Promise<number[]> => {
+    const elements = texts(await call('LRANGE', key, first, last)).map(Number);
+    for (const [offset, element] of elements.entries()) note(element, first + offset);
+    return elements;
+  };
+  return setOperations({
+    add: async ({ call }, element) => note(element, Number(await call('RPUSH', key, element)) - 1),
+    read: async (connection, range) => {
+      if (range === undefined) return readList(connection, 0, -1);
+      const isWanted = (element: number): boolean => range[0] <= element && element < range[1];
+      const spans = [...indexes]
+        .filter(([segment]) => isWanted(segment * SEGMENT_ELEMENTS))
+        .map(([, span]) => span);
+      if (spans.length === 0) return [];
+      const first = Math.min(...spans.map((span) => span.first));
+      const last = Math.max(...spans.map((span) => span.last));
+      return (await readList(connection, first, last)).filter(isWanted);
+    },
   });
+}
 
 async function readAll(machine: Machine, access: RedisAccess): Promise<readonly number[]> {
   const connection = await access.connect(machine, READ_WITHIN_MS);

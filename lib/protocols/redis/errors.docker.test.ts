@@ -15,6 +15,7 @@ import { setUp } from '../../platforms/docker/setup/set-up.ts';
 import { openFailoverClient } from '../failover-client.ts';
 import { PAGE_ELEMENTS } from '../final-read.ts';
 import { DAMAGED, expectInventory, filled, INTACT } from '../testing/bulk.ts';
+import { expectRangesRead } from '../testing/set-ranges.ts';
 import { redisBulk } from './bulk.ts';
 import { type Connection, connectRedis, connectWatcher, text } from './connection.ts';
 import { redisRegister, redisSet } from './data-models.ts';
@@ -202,6 +203,12 @@ test('bulk data is read from each server itself, and is saved only if the server
     () => send(primary, 'HSET', 'order', 'state', 'paid'),
   );
   await send(primary, 'FLUSHDB');
+});
+
+test('a read of a set returns its ranges', async () => {
+  await using reader = setOf(server(1));
+  await expectRangesRead(reader);
+  await send(server(1), 'FLUSHDB');
 });
 
 test('READONLY: a replica rejects writes by command and by script', async () => {

@@ -1,5 +1,7 @@
+import type { ElementRange } from '../../history/set-reads.ts';
 import type { DataModel } from '../../model/scenario/system.ts';
 import { inPages, PAGE_ELEMENTS } from '../final-read.ts';
+import { readRanges } from '../operations.ts';
 import type { Dialect } from './access.ts';
 import { finalReadsBy, type Sql, type SqlAccess, untilOnEveryNode } from './access.ts';
 
@@ -15,10 +17,11 @@ export const sqlSet = (access: SqlAccess, dialect: Dialect): DataModel => ({
     await untilOnEveryNode((sql) => selectElements(sql, dialect), access, machines);
   },
   disconnectsAfterLoad: true,
+  readsRanges: true,
   open: (machines, options) =>
     access.open(machines, options, {
       carry: async (sql, { f, value }) => {
-        if (f === 'read') return [...(await selectElements(sql, dialect))];
+        if (f === 'read') return readRanges(value, (range) => selectElements(sql, dialect, range));
         await sql.query(`INSERT INTO ${dialect.tablePrefix}elements (element) VALUES (?)`, [
           Number(value),
         ]);
@@ -29,9 +32,14 @@ export const sqlSet = (access: SqlAccess, dialect: Dialect): DataModel => ({
 });
 
 /** The elements on this node now. They may lag behind the other nodes. */
-async function selectElements(sql: Sql, dialect: Dialect): Promise<readonly number[]> {
+export async function selectElements(
+  sql: Sql,
+  { tablePrefix }: Dialect,
+  range?: ElementRange,
+): Promise<readonly number[]> {
+  const within = range ? `WHERE element >= ${range[0]} AND element < ${range[1]} ` : '';
   const rows = await sql.query(
-    `SELECT element FROM ${dialect.tablePrefix}elements ORDER BY element`,
+    `SELECT element FROM ${tablePrefix}elements ${within}ORDER BY element`,
   );
   return rows.map(([element]) => Number(element));
 }

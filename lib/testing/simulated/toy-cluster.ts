@@ -1,5 +1,7 @@
 import type { Clock } from '../../core/async/clock.ts';
+import type { Json } from '../../history/format/values.ts';
 import type { Outcome } from '../../model/scenario/system.ts';
+import { readRanges } from '../../protocols/operations.ts';
 
 /** The settings of a toy cluster, including the bugs that it simulates. */
 export interface ToySettings {
@@ -176,7 +178,7 @@ export class ToyCluster {
     return { type: 'ok', machine: primary.name };
   }
 
-  async read(): Promise<Outcome> {
+  async read(ranges: Json = null): Promise<Outcome> {
     const { primary } = this;
     if (primary === undefined) {
       return { type: 'fail', error: { code: 'NO_PRIMARY', message: 'there is no primary' } };
@@ -189,7 +191,10 @@ export class ToyCluster {
     }[this.dials.reads];
     this.#seenByLastRead = current;
     this.#reads += 1;
-    return { type: 'ok', machine: primary.name, value: [...shown] };
+    const value = await readRanges(ranges, async (range) =>
+      shown.filter((one) => range === undefined || (range[0] <= one && one < range[1])),
+    );
+    return { type: 'ok', machine: primary.name, value };
   }
 
   #log(node: ToyNode, line: string): void {

@@ -39,9 +39,11 @@ export function toySystem(cluster: ToyCluster): System {
     },
     dataModels: {
       set: {
+        readsRanges: true,
         prepare: async () => undefined,
         open: () => ({
-          invoke: ({ f, value }) => (f === 'read' ? cluster.read() : cluster.add(Number(value))),
+          invoke: ({ f, value }) =>
+            f === 'read' ? cluster.read(value) : cluster.add(Number(value)),
           [Symbol.asyncDispose]: async () => undefined,
         }),
         readAll: async ({ name }) => {

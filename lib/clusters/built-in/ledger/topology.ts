@@ -3,12 +3,15 @@ import { monotonicClock } from '../../../core/async/clock.ts';
 import { eventually } from '../../../core/async/eventually.ts';
 import { within } from '../../../core/async/within.ts';
 import { recipe } from '../../../core/schema/recipe.ts';
+import type { Json } from '../../../history/format/values.ts';
+import type { ElementRange } from '../../../history/set-reads.ts';
 import { type Machine, serviceOf } from '../../../model/cluster/machine.ts';
 import type { Service } from '../../../model/cluster/service.ts';
 import type { DataModel, Outcome, System, Watcher } from '../../../model/scenario/system.ts';
 import type { Topology } from '../../../model/scenario/topology.ts';
 import { openFailoverClient, type Session } from '../../../protocols/failover-client.ts';
 import { connectLines, type LineConnection } from '../../../protocols/line-connection.ts';
+import { readRanges } from '../../../protocols/operations.ts';
 
 export const LEDGER = 'ledger';
 const BYSTANDER = 'bystander';
@@ -79,6 +82,7 @@ function ledgers({ flush, barriers = true, machines = 1 }: LedgerOptions): Topol
 }
 
 const set: DataModel = {
+  readsRanges: true,
   prepare: async () => undefined,
   open: (machines, { clock, timeoutMs }) =>
     openFailoverClient({
@@ -157,7 +161,7 @@ async function openSession(machine: Machine, withinMs: number): Promise<Session>
     },
     destroy: () => conversation.destroy(),
     execute: async ({ f, value }): Promise<Outcome> => {
-      if (f === 'read') return read(conversation, machine);
+      if (f === 'read') return read(conversation, machine, value);
       const answer = await conversation.ask(`add ${value}`, firstLine).catch(() => undefined);
       if (answer === `ok ${value}`) return { type: 'ok', machine: machine.name };
       const message = answer ?? 'the connection was lost';
@@ -166,16 +170,25 @@ async function openSession(machine: Machine, withinMs: number): Promise<Session>
   };
 }
 
-async function read(conversation: LineConnection, { name }: Machine): Promise<Outcome> {
-  const elements = await readElements(conversation).catch(() => undefined);
-  if (elements !== undefined) return { type: 'ok', machine: name, value: [...elements] };
+async function read(
+  conversation: LineConnection,
+  { name }: Machine,
+  ranges: Json,
+): Promise<Outcome> {
+  const elements = await readRanges(ranges, (range) => readElements(conversation, range)).catch(
+    () => undefined,
+  );
+  if (elements !== undefined) return { type: 'ok', machine: name, value: elements };
   const message = 'the connection was lost';
   return { type: 'info', error: { code: 'LEDGER', message }, machine: name };
 }
 
-async function readElements(conversation: LineConnection): Promise<readonly number[]> {
+async function readElements(
+  conversation: LineConnection,
+  range?: ElementRange,
+): Promise<readonly number[]> {
   const elements: number[] = [];
-  const all = conversation.ask('all', (line) => {
+  const all = conversation.ask(range ? `range ${range.join(' ')}` : 'all', (line) => {
     if (line === 'end') return elements;
     elements.push(Number(line));
     return undefined;

@@ -5,6 +5,7 @@ import type { Machine } from '../../../model/cluster/machine.ts';
 import type { DataModel, Outcome } from '../../../model/scenario/system.ts';
 import type { Workload } from '../../../model/scenario/workload.ts';
 import { createBacklog } from './backlog.ts';
+import { boundedReads, type Invoke } from './bounded-reads.ts';
 import { type DueOperation, type LoadSettings, type Sender, startScheduler } from './scheduler.ts';
 
 /**
@@ -74,6 +75,10 @@ export function startLoadGenerator(options: LoadGeneratorOptions): LoadGenerator
     const client = dataModel.open(machines, { clock, clientIndex: index, timeoutMs, settings });
     return { index, client, backlog: client.isSerial && createBacklog(deadlineMs) };
   });
+  const invoke: Invoke =
+    workload.vocabulary === 'set'
+      ? boundedReads(dataModel, firstId)
+      : (client, operation) => client.invoke(operation);
   const { startedAt = clock.now() } = options;
   const underWay = new Map<number, { readonly due: number; readonly done: Promise<Outcome> }>();
   let notGoodAt = startedAt;
@@ -96,7 +101,7 @@ export function startLoadGenerator(options: LoadGeneratorOptions): LoadGenerator
       due: timeline.at(due),
       ...operation,
     });
-    const outcome = await client.invoke(operation);
+    const outcome = await invoke(client, operation);
     const { type, ...answer } = outcome;
     const settledAt = clock.now();
     recorder.record({ t: timeline.at(settledAt), type, workload: name, id, ...answer });

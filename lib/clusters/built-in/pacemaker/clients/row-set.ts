@@ -8,8 +8,9 @@ import { connectSql, type SqlConnection } from '../../../../protocols/mysql/conn
 import { mysqlDialect } from '../../../../protocols/mysql/data-models.ts';
 import { classify } from '../../../../protocols/mysql/errors.ts';
 import { fetchReplication, whyBehind } from '../../../../protocols/mysql/replication.ts';
+import { readRanges } from '../../../../protocols/operations.ts';
 import type { Sql } from '../../../../protocols/sql/access.ts';
-import { selectInPages } from '../../../../protocols/sql/set.ts';
+import { selectElements, selectInPages } from '../../../../protocols/sql/set.ts';
 import { readFrom } from '../../clients/sql.ts';
 import { virtualIp } from '../names.ts';
 import { agent } from '../replication.ts';
@@ -25,6 +26,7 @@ const WORK_WITHIN_MS = 20_000;
  */
 export const sharedSet: DataModel = {
   notApplicable: { duplicates: UNIQUE, divergence: 'all nodes share one database' },
+  readsRanges: true,
   prepare: async (machines) => {
     await on(virtualIp(machines), (sql) =>
       sql.query('CREATE TABLE elements (element BIGINT NOT NULL PRIMARY KEY)'),
@@ -83,7 +85,10 @@ async function openSession(host: Host): Promise<Session> {
     ping: () => sql.query('SELECT 1'),
     execute: async ({ f, value }) => {
       try {
-        if (f === 'read') return { type: 'ok', machine, value: await elementsIn(sql) };
+        if (f === 'read') {
+          const read = readRanges(value, (range) => selectElements(sql, mysqlDialect, range));
+          return { type: 'ok', machine, value: await read };
+        }
         await sql.query('INSERT INTO elements (element) VALUES (?)', [Number(value)]);
         return { type: 'ok', machine };
       } catch (thrown) {
@@ -106,6 +111,3 @@ async function on<T>(host: Host, work: (sql: Sql) => Promise<T>): Promise<T> {
 
 const variableOf = async (sql: Sql, variable: `@@${string}`): Promise<string> =>
   String((await sql.query(`SELECT ${variable}`))[0]?.[0]);
-
-const elementsIn = async (sql: Sql): Promise<number[]> =>
-  (await sql.query('SELECT element FROM elements')).map(([element]) => Number(element));
