@@ -61,7 +61,20 @@ test.for([
 });
 
 describe('a run', () => {
-  test.for(refusals)(
+  test('does not start, and leaves no folder, if its history does not fit', async (context) => {
+    const disk = smallDisk(context);
+    disk.fill();
+    await expect(toyRun(disk.path)).rejects.toThrow(
+      `does not fit on the disk of ${disk.path}: 0 MiB available, about 1 MiB needed`,
+    );
+    disk.free();
+    await expect(toyRun(disk.path, { faultAtMs: TEN_HOURS_MS })).rejects.toThrow(
+      '8 MiB available, about 1.4 GiB needed',
+    );
+    expect(readdirSync(disk.path)).toEqual([]);
+  });
+
+  test.for(refusals.filter(([why]) => why !== FULL))(
     'does not start, and leaves no folder, if %s',
     async ([why, refuse], context) => {
       const disk = smallDisk(context);

@@ -31,6 +31,7 @@ import {
 import { checkDiskFaults } from './preflight/check-disk-faults.ts';
 import { refusalOf } from './preflight/check-scenario.ts';
 import { memoryWarnings, needsWithData } from './preflight/data-size.ts';
+import { historyMiBOf, lackOfSpace } from './preflight/run-size.ts';
 import { unappliedSettings } from './preflight/unapplied-settings.ts';
 import { configured } from './prepare-run.ts';
 import { newSeed } from './run-id.ts';
@@ -66,6 +67,8 @@ export interface RunPlan {
   readonly warnings: readonly string[];
   /** The maximum memory that all its machines need. */
   readonly memoryMiB: number;
+  /** The predicted size of its history. */
+  readonly historyMiB: number;
   readonly host: readonly CapabilityStatus[];
   readonly spans: PhaseSpans;
   readonly earlier: EarlierRuns;
@@ -77,6 +80,7 @@ export interface PlanOptions {
   readonly config?: Configs | undefined;
   readonly profile?: string | undefined;
   readonly versions?: VersionChoices | undefined;
+  readonly reports?: string;
   /** Several plans can share one finder, so that each stored run is read only once. */
   readonly findEarlier?: EarlierRunsFinder;
   readonly env?: Environment;
@@ -93,7 +97,8 @@ export async function planRun(
     config = {},
     profile,
     versions,
-    findEarlier = earlierRunsIn('reports'),
+    reports = 'reports',
+    findEarlier = earlierRunsIn(reports),
     env = process.env,
     checkCapabilities = capabilityChecker(env),
   }: PlanOptions = {},
@@ -118,6 +123,8 @@ export async function planRun(
   const planned = planFaults(scenario, seed);
   const jitters = planned.map(({ jitterMs }) => jitterMs);
   const refused = refusalOf(scenario);
+  // Only a warning, because the run may be on another host.
+  const tooLarge = lackOfSpace(scenario, reports);
   const { memoryMiB } = needsWithData(scenario, wantsDisks(needs) ? diskStoreMedium(env) : 'disk');
   return {
     header: {
@@ -139,8 +146,10 @@ export async function planRun(
       ...overlayWarnings(wanted),
       ...unappliedSettings(scenario.topology),
       ...memoryWarnings(scenario, memoryMiB),
+      ...(tooLarge === undefined ? [] : [`${tooLarge.message}. ${tooLarge.hint}`]),
     ],
     memoryMiB,
+    historyMiB: historyMiBOf(scenario),
     host: await checkCapabilities(needs),
     spans: phaseSpans(scenario, jitters),
     earlier: findEarlier({ scenario: scenario.name, topology: topology.name }),

@@ -21,6 +21,7 @@ import { headerOf } from '../scenario/header.ts';
 import { probesFor } from '../workloads/probes.ts';
 import type { ChaosDriver } from './phases/driver.ts';
 import { runPhases } from './phases/run-phases.ts';
+import { lackOfSpace } from './preflight/run-size.ts';
 import type { PreparedRun } from './prepare-run.ts';
 import { configurationOf } from './recording/configuration.ts';
 import { createHistoryFile } from './recording/history-file.ts';
@@ -81,7 +82,7 @@ export interface Unwritten {
 
 /**
  * Executes a run and records it in a new folder. Failures are recorded. It rejects only for a usage error, or if the
- * run's files cannot be created, and then leaves no folder.
+ * run's files cannot be created or would not fit, and then leaves no folder.
  */
 export async function recordRun(
   prepared: PreparedRun,
@@ -90,6 +91,8 @@ export async function recordRun(
   const now = new Date();
   const run = newRunId(now);
   const folder = resolve(reports, `${run}-${prepared.scenario.name}`);
+  const refusal = lackOfSpace(prepared.scenario, reports);
+  if (refusal !== undefined) throw refusal;
   makeFolder(folder);
   try {
     addSecretsOf(prepared.scenario);

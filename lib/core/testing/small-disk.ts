@@ -5,7 +5,7 @@ import { execaSync } from 'execa';
 import type { TestContext } from 'vitest';
 import { codeOf } from '../errors/errors.ts';
 
-/** A file system of 8 MiB and 200 inodes, which is removed after the test. */
+/** A file system with room for a night's history, but only 200 inodes, which is removed after the test. */
 export interface SmallDisk {
   readonly path: string;
   /** Takes all free blocks. A file can still grow to the end of its last block. */
@@ -22,7 +22,7 @@ export interface SmallDisk {
 export function smallDisk({ skip, onTestFinished }: TestContext): SmallDisk {
   const path = mkdtempSync(join(tmpdir(), 'blackstart-test-'));
   if (
-    execaSync('mount', ['-t', 'tmpfs', '-o', 'size=8m,nr_inodes=200', 'tmpfs', path], {
+    execaSync('mount', ['-t', 'tmpfs', '-o', 'size=2g,nr_inodes=200', 'tmpfs', path], {
       reject: false,
     }).failed
   ) {
@@ -44,7 +44,11 @@ export function smallDisk({ skip, onTestFinished }: TestContext): SmallDisk {
   };
   return {
     path,
-    fill: () => void fits('filler', 2 ** 23),
+    fill: () => {
+      // Filling all of it would take 2 GiB of memory.
+      execaSync('mount', ['-o', 'remount,size=8m', path]);
+      fits('filler', 2 ** 23);
+    },
     free: () => rmSync(join(path, 'filler')),
     leaveInodes: (count) => {
       for (let index = 0; fits(`filler-${index}`, 0);) index += 1;

@@ -21,6 +21,7 @@ import { checkLoadChanges } from '../phases/load/planned-changes.ts';
 import { checkMembers } from './check-members.ts';
 import { checkDataSize } from './data-size.ts';
 import { checkPlaybooks } from './playbooks.ts';
+import { checkOperations } from './run-size.ts';
 
 /** Rejects a scenario whose workloads or faults cannot work on its topology. */
 export function checkScenario(scenario: Scenario): void {
@@ -33,6 +34,7 @@ export function checkScenario(scenario: Scenario): void {
   checkMembers(scenario);
   checkTargets(scenario);
   checkMissedServers(scenario);
+  checkOperations(scenario);
   checkDataSize(scenario);
   checkWaivers(scenario);
 }

@@ -1,4 +1,5 @@
 import { expect, test } from 'vitest';
+import { powerCycle } from '../../faults/power/power-cycle.ts';
 import { kill } from '../../faults/process/kill.ts';
 import { write } from '../../faults/steps/write.ts';
 import type { Scenario } from '../../model/scenario/scenario.ts';
@@ -8,6 +9,7 @@ import { all } from '../../model/scenario/target.ts';
 import { healthySettings, ToyCluster } from '../../testing/simulated/toy-cluster.ts';
 import { toyStore, toySystem, toyTopology } from '../../testing/simulated/toy-system.ts';
 import { virtualClock } from '../../testing/simulated/virtual-clock.ts';
+import { set } from '../../workloads/set.ts';
 import { checkScenario } from './check-scenario.ts';
 import { needsWithData } from './data-size.ts';
 
@@ -46,4 +48,17 @@ test('a scenario stays valid if shrinking removes the write for which a fault la
   const whole = { ...plain, schedule: [fault, ...plain.schedule] };
   expect(withSchedule(whole, faultsOf(whole))).toEqual(whole);
   expect(() => checkScenario(withSchedule(whole, faultsOf(whole).slice(0, 1)))).not.toThrow();
+});
+
+test('the writes of a long run count, if a fault needs disks', () => {
+  const soak = (fault: Scenario['schedule'][number]['fault']): Scenario => ({
+    ...scenarioWith(0, 0),
+    workloads: [set({ on: 'toy', ratePerSecond: 1_000 })],
+    schedule: [at(0, fault, all())],
+    timing: { watchMs: 36_000_000 },
+  });
+  expect(() => checkScenario(soak(kill({ downFor: 1_000 })))).not.toThrow();
+  expect(() => checkScenario(soak(powerCycle({ offFor: 1_000 })))).toThrow(
+    'disk of a: 2048 MiB available, 4394 MiB needed',
+  );
 });

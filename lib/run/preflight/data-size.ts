@@ -1,13 +1,18 @@
 import { UsageError } from '../../core/errors/errors.ts';
 import { sum } from '../../core/lists.ts';
 import { CANNOT_BE_FILLED } from '../../core/schema/preload.ts';
+import { faultsAndSteps } from '../../faults/index.ts';
 import type { Scenario } from '../../model/scenario/scenario.ts';
 import { roomMiBOf } from '../../platforms/docker/disks/sizes.ts';
 import type { DiskStoreMedium } from '../../platforms/docker/disks/store.ts';
+import { wantsDisks } from '../../platforms/docker/docker-platform.ts';
 import { memoryAvailableMiB, type Needs, needsOf } from '../../platforms/docker/setup/preflight.ts';
+import { capabilitiesFor } from '../phases/chaos/check-schedule.ts';
 import { machinesOf } from '../phases/chaos/plan-faults.ts';
+import { operationsOf } from './run-size.ts';
 
-export const SMALLER_DATA = 'Lower `preloadMiB`, or `mib` of the write steps.';
+export const SMALLER_DATA =
+  'Lower `preloadMiB`, `mib` of the write steps, or the load of a long run.';
 
 /** What a scenario needs of the host with its data, if the machines' disks are on this medium. */
 export function needsWithData(scenario: Scenario, medium: DiskStoreMedium): Needs {
@@ -49,25 +54,25 @@ export function checkDataSize(scenario: Scenario): void {
       {
         hint: own
           ? `${SMALLER_DATA} Or raise \`diskSize\`.`
-          : `Lower \`mib\` of the write steps.${topology.platform?.hasThinDisks ? ' Or set `diskSize`.' : ''}`,
+          : `Lower \`mib\` of the write steps, or the load of a long run.${topology.platform?.hasThinDisks ? ' Or set `diskSize`.' : ''}`,
       },
     );
   }
 }
 
 /** Shards are not known before the start, so every node counts with all data of its system. */
-function copiesIn({
-  topology,
-  setup = [],
-  schedule,
-}: Scenario): readonly (Needs & { readonly machine: string })[] {
+function copiesIn(scenario: Scenario): readonly (Needs & { readonly machine: string })[] {
+  const { topology, setup = [], schedule } = scenario;
   const steps = [...setup.map(({ step }) => step), ...schedule.map(({ fault }) => fault)];
   return topology.systems.flatMap(({ name, bulk, parts, preloadMiB = 0 }) => {
     if (bulk === undefined) return [];
     const writes = steps.filter(
       ({ kind, settings }) => kind === 'write' && settings['on'] === name,
     );
-    const mib = preloadMiB + sum(writes, ({ settings }) => Number(settings['mib']));
+    const mib =
+      preloadMiB +
+      sum(writes, ({ settings }) => Number(settings['mib'])) +
+      loadMiBOn(name, scenario);
     return machinesOf(topology, name)
       .filter((machine) => parts?.nodes.some((node) => node.startsWith(`${machine}/`)) ?? true)
       .filter((machine) => bulk.shardOf?.(machine) !== null)
@@ -77,4 +82,16 @@ function copiesIn({
         memoryMiB: Math.ceil(mib * bulk.cost.memory),
       }));
   });
+}
+
+/** The record of one element of a set, with its key. */
+const ELEMENT_BYTES = 64;
+
+/** What the sets on a system grow to. Only the disks for faults have a size, which such a load can exceed. */
+function loadMiBOn(system: string, scenario: Scenario): number {
+  const sets = scenario.workloads.filter(
+    (one) => one.system === system && one.vocabulary === 'set',
+  );
+  const mib = Math.floor(sum(sets, (one) => operationsOf(one, scenario) * ELEMENT_BYTES) / 2 ** 20);
+  return mib > 0 && wantsDisks(capabilitiesFor(scenario, faultsAndSteps)) ? mib : 0;
 }

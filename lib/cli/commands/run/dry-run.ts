@@ -14,6 +14,7 @@ import type { Scenario } from '../../../model/scenario/scenario.ts';
 import { isStep, isUntargeted } from '../../../model/scenario/step.ts';
 import { estimateOf, type FaultPlan, planRun, type RunPlan } from '../../../run/plan-run.ts';
 import { type CapabilityStatus, capabilityChecker } from '../../../run/preflight/capabilities.ts';
+import { formatMiB } from '../../../run/preflight/run-size.ts';
 import { earlierRunsIn } from '../../../run/store/earlier-runs.ts';
 import { choicesOf, type VersionFlags } from '../../options/versions.ts';
 
@@ -39,6 +40,7 @@ export async function dryRun(scenarios: readonly Scenario[], flags: DryRunFlags)
         config,
         profile,
         suites,
+        reports,
         findEarlier,
         versions: choicesOf(flags),
         checkCapabilities,
@@ -84,6 +86,7 @@ export function planReport(plan: RunPlan): string {
     `  expected: ${expect.map(describeLimit).join(', ') || 'nothing: the verdict will be unknown'}`,
     ...hostLines(plan),
     `  takes ${formatMs(leastMs)} to ${formatMs(mostMs)}: ${because}`,
+    `  writes a history of about ${formatMiB(plan.historyMiB)}`,
     ...plan.warnings.map((warning) => `  warning: ${warning.replaceAll('\n', '\n    ')}`),
     plan.refused === undefined
       ? `  next: ${header.replay}`
@@ -228,7 +231,7 @@ function describeCapability({ capability, status, because, remedy }: CapabilityS
 
 /** A plan as JSON; docs/scenarios.md lists its fields. An unlimited time is null. */
 function planJson(plan: RunPlan): object {
-  const { header, faults, memoryMiB, host, spans, refused, warnings } = plan;
+  const { header, faults, memoryMiB, historyMiB, host, spans, refused, warnings } = plan;
   const { scenario, title, seed, topology, workloads, expect, replay } = header;
   return planNames.toStored({
     format: 'blackstart-plan',
@@ -239,6 +242,7 @@ function planJson(plan: RunPlan): object {
     topology,
     workloads,
     memoryMiB,
+    historyMiB,
     faults: faults.map(({ number, entry, jitterMs, whom, note, predicted }) => ({
       faultIndex: number - 1,
       ...entry,
