@@ -76,3 +76,15 @@ test('a connection that opens after its timeout is closed', async () => {
   resolve();
   await vi.waitFor(() => expect(closed).toEqual(['a']));
 });
+
+test('work on a connection may take longer after a long load', async ({ onTestFinished }) => {
+  const how = { clock: monotonicClock, clientIndex: 0, timeoutMs: 10_000, settings: {} };
+  await using client = connectorWith({}).open([inRun], how, { execute: async () => null });
+  for (let value = 0; value < 50_000; value += 1) await client.invoke({ f: 'add', value });
+  vi.useFakeTimers();
+  onTestFinished(() => void vi.useRealTimers());
+  const reading = connectorWith({}).use(firstOf(nodes), inRun, () => new Promise(() => {}));
+  const refused = expect(reading).rejects.toThrow('a: no response within 61 s');
+  await vi.advanceTimersByTimeAsync(61_000);
+  await refused;
+});

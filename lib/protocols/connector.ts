@@ -57,8 +57,11 @@ export interface ClientOf<C> {
 
 const BACK_OFF_MS = 100;
 
-/** Enough for the final read of a long run. */
-const WORK_WITHIN_MS = 60_000;
+/** A final read takes longer after a long run, so each operation of the load adds to its time. */
+const WORK_WITHIN_MS = { first: 60_000, perOperation: 0.02 };
+
+/** The operations that the clients of a system have sent. It may have a connector for each of several users. */
+const loads = new WeakMap<Members, { operations: number }>();
 
 export function connectorOf<C extends Connection>(
   members: Members,
@@ -66,6 +69,7 @@ export function connectorOf<C extends Connection>(
 ): Connector<C> {
   const { nodes, monitors, entries } = members;
   const fronts = entries.length > 0 ? entries : nodes;
+  const load = loads.getOrInsert(members, { operations: 0 });
   const connect: Driver<C>['connect'] = (server, inRun, withinMs) => {
     const opening = driver.connect(server, inRun, withinMs);
     return inTime(server, withinMs, opening).catch((error: unknown) => {
@@ -91,7 +95,11 @@ export function connectorOf<C extends Connection>(
     };
   return {
     fronts,
-    use: useWithin(WORK_WITHIN_MS),
+    use: (server, inRun, work) => {
+      const { first, perOperation } = WORK_WITHIN_MS;
+      const seconds = Math.floor((first + perOperation * load.operations) / 1_000);
+      return useWithin(seconds * 1_000)(server, inRun, work);
+    },
     writers: (greet) => (machines) =>
       serversFor(members, fronts, 0).map(
         (server) => () =>
@@ -128,7 +136,10 @@ export function connectorOf<C extends Connection>(
               : server;
             const session = sessionOver(connection, {
               machine,
-              execute,
+              execute: (open, operation) => {
+                load.operations += 1;
+                return execute(open, operation);
+              },
               classify: driver.classify,
             });
             return Object.assign(session, { ping: () => driver.ping(connection, server) });

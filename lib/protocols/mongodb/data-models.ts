@@ -1,4 +1,5 @@
 import type { Collection, CollectionOptions } from 'mongodb';
+import { memberOf } from '../../core/sequence.ts';
 import type { ElementRange } from '../../history/set-reads.ts';
 import type { Host } from '../../model/cluster/machine.ts';
 import type { DataModel } from '../../model/scenario/system.ts';
@@ -71,11 +72,11 @@ export function mongodbDataModels(cluster: MongoCluster): Record<'set' | 'regist
         const own = await readCaughtUp(machine, cluster, read);
         if (shards === undefined) return own;
         // A document that mongos does not find is lost to clients, even if a shard still stores it.
-        const routed = await onWriter(machine, cluster, async (mongo) => {
+        const isRouted = await onWriter(machine, cluster, async (mongo) => {
           shards = await shardsBehind(mongo, cluster);
-          return new Set(await read(mongo));
+          return memberOf(await read(mongo));
         });
-        return own.filter((element) => routed.has(element));
+        return own.filter(isRouted);
       },
     },
   };
