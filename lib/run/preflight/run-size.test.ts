@@ -12,9 +12,10 @@ import { runInMemory } from '../../testing/simulated/run-in-memory.ts';
 import { healthySettings, ToyCluster } from '../../testing/simulated/toy-cluster.ts';
 import { toyTopology } from '../../testing/simulated/toy-system.ts';
 import { virtualClock } from '../../testing/simulated/virtual-clock.ts';
+import { listAppend } from '../../workloads/list-append.ts';
 import { set } from '../../workloads/set.ts';
 import { checkScenario } from './check-scenario.ts';
-import { historyMiBOf, lackOfSpace, operationsOf } from './run-size.ts';
+import { checkOperations, historyMiBOf, lackOfSpace, operationsOf } from './run-size.ts';
 
 const HOUR = seconds(3_600);
 const toy = () => toyTopology(new ToyCluster(['a', 'b', 'c'], virtualClock(), healthySettings));
@@ -58,11 +59,13 @@ test('the operations follow the changes of the load', () => {
   expect(scenario.workloads.map((one) => operationsOf(one, scenario))).toEqual([51_100]);
 });
 
-test('a load that is too long for its final read is refused', () => {
+test('a load that is too long to be judged is refused', () => {
   expect(() => checkScenario(soak(10 * HOUR, { ratePerSecond: 1_000 }))).not.toThrow();
   expect(() => checkScenario(soak(10 * HOUR, { ratePerSecond: 2_000 }))).toThrow(
     /^workload set: expected at most 40,000,000 operations, found 72,0/,
   );
+  const workloads = [listAppend({ on: 'toy' })];
+  expect(() => checkOperations(soak(10 * HOUR, {}, { workloads }))).toThrow('at most 2,000,000');
 });
 
 test('a large set that can only be read whole is refused, unless it is read only at the end', () => {

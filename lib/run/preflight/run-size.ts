@@ -17,8 +17,22 @@ const SHORTER_RUN = 'A lower `ratePerSecond` or a shorter run also helps.';
 /** Lines of a history, in bytes. `element` is one number of a final read. */
 const BYTES = { operation: 240, poll: 300, element: 9, eachSecond: 2_000 };
 
-/** A final read is one line of the history, and a string of Node.js has at most 2^29 characters. */
-const MOST_OPERATIONS = 40_000_000;
+/**
+ * The most operations of a workload, by data model. Its checker must fit in the 4 GiB of the heap. The
+ * final read of a set is also one line, and a string of Node.js has at most 2^29 characters.
+ */
+const MOST_OPERATIONS: Readonly<Record<string, number>> = {
+  set: 40_000_000,
+  requests: 40_000_000,
+  tcp: 40_000_000,
+  queue: 10_000_000,
+  cache: 10_000_000,
+  bank: 5_000_000,
+  register: 5_000_000,
+};
+
+/** The other checkers keep about a kilobyte for each operation. */
+const MOST_OF_OTHERS = 2_000_000;
 
 /** Beyond this, a read of the whole set would miss its deadline, and so count as downtime. */
 const MOST_IN_WHOLE_READ = 100_000;
@@ -52,15 +66,16 @@ export function operationsOf(workload: Workload, scenario: Scenario): number {
   return Math.round(count);
 }
 
-/** Rejects a load that is too long for its reads. */
+/** Rejects a load that is too long to be read or judged. */
 export function checkOperations(scenario: Scenario): void {
   for (const workload of scenario.workloads) {
     const { name, system } = workload;
     const count = operationsOf(workload, scenario);
-    const tooMany = (most: number): string =>
-      `workload ${name}: expected at most ${most.toLocaleString('en')} operations, found ${count.toLocaleString('en')}`;
-    if (count > MOST_OPERATIONS)
-      throw new UsageError(tooMany(MOST_OPERATIONS), {
+    const tooMany = (limit: number): string =>
+      `workload ${name}: expected at most ${limit.toLocaleString('en')} operations, found ${count.toLocaleString('en')}`;
+    const most = MOST_OPERATIONS[workload.vocabulary] ?? MOST_OF_OTHERS;
+    if (count > most)
+      throw new UsageError(tooMany(most), {
         hint: 'Lower `ratePerSecond`, or shorten the run.',
       });
     if (count > MOST_IN_WHOLE_READ && readsWholeSet(workload, scenario))
