@@ -30,3 +30,17 @@ test('after a failover that lost writes, a range has what the new primary has', 
   expect(await execute(promoted, { f: 'read', value: [[5_000, 10_000]] })).toEqual([5_003]);
   expect(await execute(promoted, { f: 'read', value: [[10_000, 15_000]] })).toEqual([10_000]);
 });
+
+test.for([
+  ['removes', (list: number[]) => list.splice(0, 3)],
+  ['trims', (list: number[]) => list.splice(0, 9_000)],
+  ['inserts', (list: number[]) => list.unshift(...Array<number>(700).fill(1))],
+] as const)('a range is complete after a command that %s earlier elements', async ([, change]) => {
+  const list: number[] = [];
+  const [server, execute] = [serverWith(list), setAt('key')];
+  for (let value = 0; value < 16_000; value += 1) await execute(server, { f: 'add', value });
+  change(list);
+  expect(await execute(server, { f: 'read', value: [[10_000, 15_000]] })).toEqual(
+    Array.from({ length: 5_000 }, (_, at) => 10_000 + at),
+  );
+});

@@ -9,6 +9,8 @@ import { type Connection, texts } from './connection.ts';
 import type { RedisAccess } from './session.ts';
 
 const KEY = 'elements';
+/** How many elements a read first checks on each side of a range. */
+const MARGIN = 100;
 const READ_WITHIN_MS = 10_000;
 
 /**
@@ -29,7 +31,8 @@ export function redisSet(access: RedisAccess): DataModel {
  * The operations on the list at a key. All its clients must share them.
  *
  * A list is read by index, not by value. So this notes at which indexes the elements of each segment
- * were written or seen. An element keeps its index on every node that has it.
+ * were written or seen. An element has the same index on every node, until a user's command removes
+ * or inserts another. A read therefore goes on in both directions until it is past its range.
  */
 export function setAt(key: string): Execute<Connection> {
   const indexes = new Map<number, { first: number; last: number }>();
@@ -54,7 +57,18 @@ export function setAt(key: string): Execute<Connection> {
       if (spans.length === 0) return [];
       const first = Math.min(...spans.map((span) => span.first));
       const last = Math.max(...spans.map((span) => span.last));
-      return (await readList(connection, first, last)).filter(isWanted);
+      let found = await readList(connection, first, last);
+      for (let [end, size] = [first, MARGIN]; end > 0; [end, size] = [end - size, 2 * size]) {
+        const before = await readList(connection, Math.max(0, end - size), end - 1);
+        if (before.length > 0 && before.every((element) => element < range[0])) break;
+        found = before.concat(found);
+      }
+      for (let [start, size] = [last + 1, MARGIN]; ; [start, size] = [start + size, 2 * size]) {
+        const after = await readList(connection, start, start + size - 1);
+        found = found.concat(after);
+        if (after.length < size || after.every((element) => element >= range[1])) break;
+      }
+      return found.filter(isWanted);
     },
   });
 }
