@@ -69,6 +69,14 @@ describe('output that is larger than the pipe buffer', () => {
     expect(JSON.parse(stdout)).toMatchObject([{ title: expect.stringMatching(/^x+$/) }]);
   });
 
+  test('is an error if its disk is full', async () => {
+    const shell = ['-c', '"$@" > /dev/full', 'sh', process.execPath, ...args];
+    expect(await execa('sh', shell, { cwd: folder, reject: false })).toMatchObject({
+      exitCode: 3,
+      stderr: expect.stringContaining('cannot write the standard output: ENOSPC'),
+    });
+  });
+
   test('is not a failure if the reader exits early', async () => {
     const child = execa(process.execPath, args, { cwd: folder, reject: false });
     child.stdout.once('data', () => child.stdout.destroy());
