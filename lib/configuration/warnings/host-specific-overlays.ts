@@ -1,6 +1,10 @@
+import { readFileSync, statSync } from 'node:fs';
 import { readToEnd } from '../../core/errors/collect-problems.ts';
 import { isFixture } from '../../core/package-folder.ts';
+import { savedAs } from '../../core/text/encoding.ts';
 import { shellQuote } from '../../core/text/shell-quote.ts';
+import { unlessForbidden } from '../../core/user-files/mounted-files.ts';
+import { configFiles } from '../../model/scenario/copied-files.ts';
 import type { Scenario } from '../../model/scenario/scenario.ts';
 import { configuredAs, type ServiceConfig } from '../../model/scenario/topology.ts';
 import { type Translation, translateBestEffort } from '../apply/translate.ts';
@@ -8,7 +12,7 @@ import { readUsersFolder } from '../apply/user-files.ts';
 import { textsOfConfig } from '../files.ts';
 
 /**
- * One warning for each of the user's `overlays` that has lines which `--config` would adapt. An
+ * One warning for each of the user's `overlays` that has lines or an encoding which `--config` would adapt. An
  * overlay is not adapted, because it may set a name, a priority or a server on purpose.
  */
 export function overlayWarnings({ topology }: Scenario): readonly string[] {
@@ -22,6 +26,14 @@ export function overlayWarnings({ topology }: Scenario): readonly string[] {
   return [...configs].flatMap(([system, config]) =>
     (config.overlays ?? []).flatMap((folder) => {
       if (isFixture(folder) || config.reads !== undefined) return [];
+      const remedy = `To have them adapted, remove the folder from the topology, and pass --config ${shellQuote(`${system}=${folder}`)}`;
+      const encoded = unlessForbidden(() => encodingsIn(folder)) ?? [];
+      if (encoded.length > 0)
+        return [
+          'overlays are used as they are, and the server may misread these files:',
+          ...encoded,
+          `Save them as UTF-8 without a byte-order mark. ${remedy}`,
+        ].join('\n');
       const lines = hostSpecificIn(folder, system, config).map(
         ({ where, setting, said }) =>
           `  ${where.replace(`${system}/`, '')}: ${said.startsWith(setting) ? '' : `${setting} `}${said.replaceAll(/\s+/g, ' ')}`,
@@ -30,10 +42,20 @@ export function overlayWarnings({ topology }: Scenario): readonly string[] {
       return [
         'overlays are used as they are, and these host-specific lines may not fit the machines of a run:',
         ...lines,
-        `To have them adapted, remove the folder from the topology, and pass --config ${shellQuote(`${system}=${folder}`)}`,
+        remedy,
       ].join('\n');
     }),
   );
+}
+
+function encodingsIn(folder: string): readonly string[] {
+  return configFiles({ folder, target: '' }).flatMap(({ source, target }) => {
+    const saved =
+      statSync(source, { throwIfNoEntry: false })?.isFile() && savedAs(readFileSync(source));
+    return saved
+      ? `  ${target.slice(1)}: it ${saved === 'marked' ? 'has a byte-order mark' : 'is in UTF-16'}`
+      : [];
+  });
 }
 
 /** A file that cannot be read is left to the product, which reports it at startup. */

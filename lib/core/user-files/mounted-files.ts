@@ -56,7 +56,7 @@ function* walk(path: string, stats: Stats | undefined): Generator<MountedFile> {
 }
 
 /** Docker reads mounted files as root, so a container may get files that this process cannot read. */
-function unlessForbidden<T>(read: () => T): T | undefined {
+export function unlessForbidden<T>(read: () => T): T | undefined {
   try {
     return read();
   } catch (error) {

@@ -81,6 +81,10 @@ export function readScript(path: string): string {
     });
   if (found.size > MAX_SCRIPT_BYTES) throw notAScript('script');
   const text = decodeForProduct(readFileSync(path));
+  if (text.includes('\0'))
+    throw new UsageError(`script: expected text in ${path}, found a NUL byte`, {
+      hint: 'If it is in UTF-16, save it as UTF-8. Put a binary program into the image, and run it by its path.',
+    });
   if (text.trim() !== '') return text;
   throw new UsageError(`script: expected commands in ${path}, found none`, {
     hint: 'The file is empty.',

@@ -45,6 +45,13 @@ function inPlainWords(scenario: Scenario) {
 
 test('there are built-in scenarios to test', () => expect(builtIn.length).toBeGreaterThan(40));
 
+test('a title with control characters survives a round trip through YAML', () => {
+  const [, scenario] = builtIn[0] ?? expect.unreachable();
+  const [path, title] = [join(folder, 'controls.yaml'), 'a\x1b[2J\x9b2J\x7f'];
+  writeFileSync(path, yamlOf(formsOf({ ...scenario, title }).written));
+  expect(readScenario(path).title).toBe(title);
+});
+
 test.each(builtIn)('%s survives a round trip through YAML', (name, scenario) => {
   const path = join(folder, `${name}.yaml`);
   writeFileSync(path, yamlOf(formsOf(scenario).written));

@@ -69,6 +69,7 @@ test.each([
   ],
   [`step: { exec: { script: none.sh } }, target: ${REDIS}`, "expected a file, found 'none.sh'"],
   [`step: { exec: { script: big.sh } }, target: ${REDIS}`, 'expected text of at most 100 kB'],
+  [`step: { exec: { script: wide.sh } }, target: ${REDIS}`, 'If it is in UTF-16'],
   [
     `step: { wait: { until: primary, command: ls } }, target: ${REDIS}`,
     'expected until or a command',
@@ -84,7 +85,10 @@ test.each([
   ],
 ])('%s is refused with its cause', (entry, words) => {
   expect(() =>
-    read(`schedule: [{ at: 0, ${entry} }]`, { 'big.sh': Buffer.alloc(100_001, 'a') }),
+    read(`schedule: [{ at: 0, ${entry} }]`, {
+      'big.sh': Buffer.alloc(100_001, 'a'),
+      'wide.sh': Buffer.from('ls', 'utf16le'),
+    }),
   ).toThrow(words);
 });
 

@@ -31,7 +31,10 @@ export function yamlOf(document: WrittenDocument): string {
       if (!JSON.stringify(step ?? '').includes('\\n')) flow([key, index, 'step']);
     }
   }
-  return yaml.toString({ lineWidth: 100, singleQuote: true });
+  // The library puts a text with these control characters in double quotes, but does not escape them.
+  return yaml
+    .toString({ lineWidth: 100, singleQuote: true })
+    .replaceAll(/[\x7f-\x9f]/g, (sign) => `\\x${sign.charCodeAt(0).toString(16)}`);
 }
 
 const namesIn = (named: Named): readonly string[] =>
