@@ -331,7 +331,8 @@ function flickerOf(records: SetRecords): Count {
 /** Counts the reads that missed a write which was acknowledged before they began. */
 function staleReadsOf(records: SetRecords): Count {
   const { count, examples, worstStalenessMs } = records.result.staleReads;
-  const worst = count === 0 ? '' : `; worst lag: ${formatMs(worstStalenessMs)}`;
+  // An element that is lost has no lag.
+  const worst = worstStalenessMs === 0 ? '' : `; worst lag: ${formatMs(worstStalenessMs)}`;
   return {
     value: count,
     evidence: positionsOf(
