@@ -105,10 +105,9 @@ describe.skipIf(executable === undefined)(`the report page in Chromium${reason}`
       permissions: ['clipboard-read', 'clipboard-write'],
     });
     await page.getByRole('button', { name: 'Copy', exact: true }).click();
-    await expect
-      .poll(() => page.evaluate('String(getSelection())'))
-      .toBe('blackstart run toy-kill --seed 1');
-    expect(await page.locator('[data-copy=replay]').innerText()).toMatch(/Copied|Selected/);
+    // The label changes only when the clipboard has answered.
+    await page.getByRole('button', { name: /Copied|Selected/ }).waitFor();
+    expect(await page.evaluate('String(getSelection())')).toBe('blackstart run toy-kill --seed 1');
   });
 });
 
