@@ -69,3 +69,11 @@ test.for([
   const source = sourceOf(`${UNUSED}\n  ${db}`, { '.env': 'DERIVED=a-$NEEDED' });
   expect(() => resolveProject(source)).toThrow(/found none for NEEDED$/);
 });
+
+test('a .env in UTF-16 is named, and its password is not quoted', () => {
+  const source = sourceOf('services: { db: { image: db } }');
+  writeFileSync(join(projectFolder(source), '.env'), '\ufeffPASSWORD=secret\n', 'utf16le');
+  expect(() => resolveProject(source)).toThrow(
+    /rejects the project, and \S+\.env is not in UTF-8$/,
+  );
+});

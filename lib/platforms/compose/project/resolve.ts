@@ -1,9 +1,12 @@
+import { existsSync, readFileSync, statSync } from 'node:fs';
 import { relative } from 'node:path';
 import { isDeepStrictEqual } from 'node:util';
 import { z } from 'zod';
 import { UsageError } from '../../../core/errors/errors.ts';
+import { isUnicode, savedAs } from '../../../core/text/encoding.ts';
 import { withoutSecrets } from '../../../core/text/secrets.ts';
 import { shortList } from '../../../core/text/wording.ts';
+import { unlessForbidden } from '../../../core/user-files/mounted-files.ts';
 import { ProjectRejectedError } from '../../../model/deployment/project.ts';
 import type { ComposeSource } from './plan.ts';
 import { composeConfig, type Printed, printProject } from './print.ts';
@@ -80,12 +83,27 @@ export function interpolated(source: ComposeSource, texts: readonly string[]): r
 function documentOf({ document, failure, unset }: Printed, source: ComposeSource): unknown {
   if (failure === undefined) return document;
   assertNoneUnset(unset, source);
+  // Compose quotes such a file with other bytes between its letters, so a password in it could not be masked.
+  const encoded = [...(failure.match(/\/[^:]+(?=:)/g) ?? []), ...source.files].find(isNotUtf8);
+  if (encoded !== undefined)
+    throw new ProjectRejectedError(
+      `${nameOf(source)}: Compose rejects the project, and ${encoded} is not in UTF-8`,
+      {
+        hint: 'Save it as UTF-8, and check the project with `docker compose config`.',
+      },
+    );
   throw new ProjectRejectedError(
     `${nameOf(source)}: Compose rejects the project: ${withoutSecrets(failure).text}`,
     {
       hint: 'Check it with `docker compose config`.',
     },
   );
+}
+
+function isNotUtf8(path: string): boolean {
+  const isFile = existsSync(path) && statSync(path).isFile();
+  const bytes = isFile ? unlessForbidden(() => readFileSync(path)) : undefined;
+  return bytes !== undefined && (!isUnicode(bytes) || savedAs(bytes) === 'UTF-16');
 }
 
 /** The name of a project in messages: its first file. */
