@@ -15,6 +15,7 @@ import { afterEach, describe, expect, test } from 'vitest';
 import { takeWriteError, writeError } from '../core/errors/write-errors.ts';
 import { type SmallDisk, smallDisk } from '../core/testing/small-disk.ts';
 import { temporaryFolder } from '../core/testing/temporary-folder.ts';
+import { describeError } from '../core/text/describe-error.ts';
 import { kill } from '../faults/process/kill.ts';
 import type { Phase } from '../history/history.ts';
 import { nothingLost } from '../judge/measures/assertions.ts';
@@ -58,6 +59,28 @@ test.for([
   expect(writeError('/reports/a.json', cause).message).toBe(
     `cannot write a.json in /reports: ${why}`,
   );
+});
+
+test('a full disk is no bug, whatever was being written', () => {
+  const cause = Object.assign(new Error('no space'), {
+    code: 'ENOSPC',
+    syscall: 'open',
+    path: '/cache/a',
+  });
+  expect(describeError(cause)).toMatchObject({
+    code: 'NOT_WRITTEN',
+    message: `cannot write /cache/a: ${FULL}`,
+  });
+});
+
+test('a gate whose history would not fit is named by its dry run', async (context) => {
+  const disk = smallDisk(context);
+  disk.fill();
+  const candidate = temporaryFolder({ 'redis/redis.conf': 'hz 20\n' });
+  const gate = ['gate', '--candidate', candidate, '--topology', 'redis', '--reports', disk.path];
+  const env = { DOCKER_HOST: 'unix:///nonexistent/docker.sock' };
+  const { stderr } = await runInProcess([...gate, '--dry-run'], { env });
+  expect(stderr).toContain(`does not fit on the disk of ${disk.path}: 0 MiB available`);
 });
 
 describe('a run', () => {
@@ -230,7 +253,7 @@ test('merge prints its verdict on a full disk, and leaves no half of a run', asy
   expect(readdirSync(disk.path).toSorted()).toEqual(['filler', expect.stringMatching(/^merge-/)]);
 });
 
-test('trend --keep makes room on a full disk, and keeps a run that the store lacks', async (context) => {
+test('trend --keep makes room on a full disk, and stores a run before it removes that', async (context) => {
   const disk = smallDisk(context);
   const { folder: elsewhere } = await reportRun(await toyRun(join(disk.path, 'elsewhere')), quiet);
   const stored = await reportRun(await toyRun(disk.path), quiet);
@@ -245,7 +268,7 @@ test('trend --keep makes room on a full disk, and keeps a run that the store lac
   disk.fill();
   const { status, stderr } = await runInProcess(['trend', '--keep', '1', '--reports', disk.path]);
   expect({ status, stderr }).toEqual({ status: 0, stderr: '' });
-  expect([stored.folder, unstored].map((folder) => existsSync(folder))).toEqual([false, true]);
+  expect([stored.folder, unstored].map((folder) => existsSync(folder))).toEqual([false, false]);
   expect(readFileSync(join(disk.path, 'runs.jsonl'), 'utf8')).toContain(basename(unstored));
 });
 

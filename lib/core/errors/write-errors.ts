@@ -37,6 +37,19 @@ export function writeError(
   });
 }
 
+/** The error for a full or read-only disk that has refused any other write, such as one to a cache. */
+export function refusedWrite(thrown: unknown): HarnessError | undefined {
+  const code = codeOf(thrown);
+  const { syscall, path } = Object(thrown);
+  const known = ['ENOSPC', 'EDQUOT', 'EROFS'].includes(code) && syscall && CAUSES[code];
+  if (!known) return undefined;
+  const what = typeof path === 'string' ? path : 'a file';
+  return new HarnessError(NOT_WRITTEN, `cannot write ${what}: ${known.why} (${code})`, {
+    hint: `${known.fix}. Blackstart also writes to the temporary folder, and to ~/.cache.`,
+    cause: thrown,
+  });
+}
+
 interface Cause {
   readonly why: string;
   readonly fix: string;

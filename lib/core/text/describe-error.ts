@@ -1,4 +1,5 @@
 import { HarnessError, messageOf } from '../errors/errors.ts';
+import { refusedWrite } from '../errors/write-errors.ts';
 import { withoutAnySecret as mask } from './known-secrets.ts';
 import { shellQuote } from './shell-quote.ts';
 import { shortLines } from './short-line.ts';
@@ -16,15 +17,15 @@ const BUG = 'This is a bug in Blackstart; please report it (see docs/errors.md).
 const MAX_STACK_LINE_LENGTH = 1_000;
 
 /**
- * Describes anything that was thrown. Everything except a HarnessError is a bug, so its stack is
+ * Describes anything that was thrown. Everything except a HarnessError or a full disk is a bug, so its stack is
  * kept, with secrets masked. If there is no run to record the stack, it becomes part of the hint,
  * which every process forwards.
  *
  * @param runFolder the folder of the run whose history gets the description
  */
 export function describeError(thrown: unknown, runFolder?: string): ErrorDescription {
-  if (thrown instanceof HarnessError)
-    return { code: thrown.code, message: messageOf(thrown), hint: thrown.hint };
+  const known = thrown instanceof HarnessError ? thrown : refusedWrite(thrown);
+  if (known !== undefined) return { code: known.code, message: messageOf(known), hint: known.hint };
   const stack = stacksOf(thrown)
     .map(({ label, text }) => label + shortLines(mask(text), MAX_STACK_LINE_LENGTH))
     .join('\n');

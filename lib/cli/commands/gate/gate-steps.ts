@@ -10,6 +10,7 @@ import type { DryRunVerdict } from '../../../gate/prepare/before-runs.ts';
 import type { GateOptions, PreparedGate } from '../../../gate/prepare/prepared-gate.ts';
 import { gateExitCodes } from '../../../gate/report/json.ts';
 import type { GatePreview } from '../../../gate/report/report.ts';
+import { lackOfSpace } from '../../../run/preflight/run-size.ts';
 import { newSeed } from '../../../run/run-id.ts';
 import { versionFlags } from '../../../run/selection/with-versions.ts';
 import type { ShardGate } from '../../../tools/shards/commands/gate.ts';
@@ -61,7 +62,13 @@ export async function runSteps(kind: GateKind, given: CandidateFlags): Promise<n
   if ('result' in prepared) return endWithoutRuns(prepared, flags);
   const { preview, verdictBeforeRuns: result } = prepared;
   printPreview(preview, flags);
-  if (flags.dryRun === true) return endDryRun(kind.dryRunVerdict(preview));
+  const [tooLarge] = prepared.scenarios.flatMap((one) => lackOfSpace(one, flags.reports) ?? []);
+  if (flags.dryRun === true) {
+    // Only a warning, because the gate may run on another host.
+    if (tooLarge !== undefined) console.error(`warning: ${tooLarge.message}`);
+    return endDryRun(kind.dryRunVerdict(preview));
+  }
+  if (tooLarge !== undefined && result === undefined) throw tooLarge;
   return result === undefined
     ? await runToVerdict(prepared, flags)
     : endWithoutRuns({ result, syntax: preview.syntax ?? [] }, flags);

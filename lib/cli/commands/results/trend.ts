@@ -106,7 +106,11 @@ function readAndPrune(
   });
   const only = error && new Set(readIndex(storePath(reports)).entries.map(({ folder }) => folder));
   const pruning = pruneRuns(reports, { keep, mode, only });
-  return { store: store ?? storeOf(flags), pruning };
+  if (store !== undefined) return { store, pruning };
+  const whole = storeOf(flags);
+  const rest = pruneRuns(reports, { keep, mode });
+  const removed = mode === 'find' ? rest.removed : [...pruning.removed, ...rest.removed];
+  return { store: whole, pruning: { ...rest, removed } };
 }
 
 function storeOf({ reports, rebuild }: TrendFlags): Store {

@@ -1,4 +1,4 @@
-import { existsSync, mkdirSync, readFileSync, writeFileSync } from 'node:fs';
+import { existsSync, mkdirSync, readFileSync } from 'node:fs';
 import { dirname, join, relative, resolve, sep } from 'node:path';
 import { Command, Option } from 'commander';
 import { findInFiles } from '../../../clusters/init/files/clusters.ts';
@@ -6,6 +6,7 @@ import type { Findings, Proposed } from '../../../clusters/init/findings.ts';
 import { projectFileFor } from '../../../clusters/init/project-file.ts';
 import { throwIfInterrupted } from '../../../core/async/signals.ts';
 import { codeOf, HarnessError, UsageError } from '../../../core/errors/errors.ts';
+import { writing } from '../../../core/errors/write-errors.ts';
 import { packageFolder } from '../../../core/package-folder.ts';
 import { PROJECT_FILE, SCHEMA_FILE } from '../../../core/user-files/project-file.ts';
 import { projectScenariosIn } from '../../../gate/prepare/project-arms.ts';
@@ -16,6 +17,7 @@ import type { OwnOptions } from '../../../model/deployment/platform.ts';
 import { planScript } from '../../../model/deployment/script.ts';
 import { deploymentPlatforms } from '../../../platforms/index.ts';
 import { type InspectOptions, inspectProject } from '../../../run/inspect-project.ts';
+import { replaceFile } from '../../../run/store/replace-file.ts';
 import { editorSchemaText } from '../../../scenario/files/syntax/editor-schema.ts';
 import { installedFrom } from '../../installed-from.ts';
 import { type ContinueFlags, continueOption } from '../../options/config.ts';
@@ -76,11 +78,14 @@ async function init(given: readonly string[], flags: InitFlags): Promise<void> {
     ...(own === undefined ? [] : [{ path: PROJECT_FILE, text: own.text }]),
     ...pipelines,
   ];
-  for (const { path, text } of files) {
-    mkdirSync(dirname(path), { recursive: true });
-    writeFileSync(path, text);
+  const schema = own === undefined ? [] : [{ path: SCHEMA_FILE, text: `${editorSchemaText()}\n` }];
+  for (const { path, text } of [...schema, ...files]) {
+    const write = (): void => {
+      mkdirSync(dirname(path), { recursive: true });
+      replaceFile(path, text);
+    };
+    writing(path, write, 'use a copy of the project in another folder');
   }
-  if (own !== undefined) writeFileSync(SCHEMA_FILE, `${editorSchemaText()}\n`);
   if (own !== undefined) await recordInputs(() => projectScenariosIn('.'));
   const marked = files.flatMap(({ path, text }) =>
     text
