@@ -86,10 +86,10 @@ test('a write whose answer is lost is unknown, and one that fails has not happen
   expect(relay.matches()).toBe(1);
   for (const machine of machines) expect(await setWith({}).readAll?.(machine)).toEqual([1, 2, 2]);
 
-  await using other = setWith({ prefix: '/blackstart/ranges/' }).open(machines, how);
-  await expectRangesRead(other);
-
   await bulkDataIsReadBack({ machines, members }, options);
+
+  await using other = setWith({ prefix: '/ranges/' }).open(machines, how);
+  await expectRangesRead(other);
 
   const put = (own: Partial<EtcdOptions>) =>
     etcdConnector(members, own)
