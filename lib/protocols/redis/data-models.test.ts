@@ -44,3 +44,19 @@ test.for([
     Array.from({ length: 5_000 }, (_, at) => 10_000 + at),
   );
 });
+
+test('a range has each element once while another client removes earlier ones', async () => {
+  const list: number[] = [];
+  const [server, execute] = [serverWith(list), setAt('key')];
+  for (let value = 0; value < 16_000; value += 1) await execute(server, { f: 'add', value });
+  const changing: Connection = {
+    ...server,
+    call: (...words) => {
+      list.shift();
+      return server.call(...words);
+    },
+  };
+  expect(await execute(changing, { f: 'read', value: [[10_000, 15_000]] })).toEqual(
+    Array.from({ length: 5_000 }, (_, at) => 10_000 + at),
+  );
+});

@@ -9,7 +9,7 @@ import { type Connection, texts } from './connection.ts';
 import type { RedisAccess } from './session.ts';
 
 const KEY = 'elements';
-/** How many elements a read first checks on each side of a range. */
+/** How many elements a read checks on each side of a range. */
 const MARGIN = 100;
 const READ_WITHIN_MS = 10_000;
 
@@ -32,7 +32,8 @@ export function redisSet(access: RedisAccess): DataModel {
  *
  * A list is read by index, not by value. So this notes at which indexes the elements of each segment
  * were written or seen. An element has the same index on every node, until a user's command removes
- * or inserts another. A read therefore goes on in both directions until it is past its range.
+ * or inserts another. A read is therefore repeated with wider margins until both ends are outside its
+ * range. Its result comes from one LRANGE, because elements can move between two.
  */
 export function setAt(key: string): Execute<Connection> {
   const indexes = new Map<number, { first: number; last: number }>();
@@ -57,18 +58,17 @@ export function setAt(key: string): Execute<Connection> {
       if (spans.length === 0) return [];
       const first = Math.min(...spans.map((span) => span.first));
       const last = Math.max(...spans.map((span) => span.last));
-      let found = await readList(connection, first, last);
-      for (let [end, size] = [first, MARGIN]; end > 0; [end, size] = [end - size, 2 * size]) {
-        const before = await readList(connection, Math.max(0, end - size), end - 1);
-        if (before.length > 0 && before.every((element) => element < range[0])) break;
-        found = before.concat(found);
+      for (let margin = MARGIN; ; margin *= 2) {
+        const [start, end] = [Math.max(0, first - margin), last + margin];
+        const found = await readList(connection, start, end);
+        const startsBefore =
+          start === 0 ||
+          (found.length > 0 && found.slice(0, MARGIN).every((element) => element < range[0]));
+        const endsAfter =
+          start + found.length <= end ||
+          found.slice(-MARGIN).every((element) => element >= range[1]);
+        if (startsBefore && endsAfter) return found.filter(isWanted);
       }
-      for (let [start, size] = [last + 1, MARGIN]; ; [start, size] = [start + size, 2 * size]) {
-        const after = await readList(connection, start, start + size - 1);
-        found = found.concat(after);
-        if (after.length < size || after.every((element) => element >= range[1])) break;
-      }
-      return found.filter(isWanted);
     },
   });
 }
