@@ -46,6 +46,7 @@ const withoutNpx = (json: string): string => json.replaceAll('"npx blackstart ',
 /**
  * Results that a release got wrong, as replacements in its JSON. In this run, one operation failed
  * 10 s after the heal, which is no failover of 23.6 s. The first lost write came 4 ms before the fault.
+ * The one stale read lacked only lost writes, which have no lag.
  */
 const CORRECTED: Readonly<Record<string, readonly (readonly [RegExp, string])[]>> = {
   f013e36: [
@@ -53,6 +54,7 @@ const CORRECTED: Readonly<Record<string, readonly (readonly [RegExp, string])[]>
     [/"value":23597.017,"resolution":27.351/g, '"value":24.354,"resolution":41.053'],
     [/"value":23554.288,"resolution":[\d.]+/g, '"value":23558.405,"resolution":46.378'],
     [/rpo is 23.55 s/g, 'rpo is 23.56 s'],
+    [/; worst lag: 0 ms/g, ''],
   ],
   // Its old primary returned with that role, and took no write.
   '7e07913': [[/, but a split brain lasted 10.10 s \(redis\)|"damage":\[.*?\],/g, '']],
