@@ -42,7 +42,8 @@ test('scenarios run side by side, and are reported in the order of the file', as
 test('an interruption ends all runs, and removes their containers', async ({ skip }) => {
   const { docker } = await setUpFor([], { env: process.env, progress: silent });
   const { reports, child, says, ended } = start();
-  await Promise.race([says('short: [chaos]').catch(() => {}), says('long: ended').catch(() => {})]);
+  // On a busy host the second run starts late. The first must not end before the signal.
+  await Promise.any([says('short: [chaos]'), says('long: [chaos] fault 4')]);
   child.kill('SIGINT');
   const { code, output } = await ended;
   expect(code, output).toBe(3);
