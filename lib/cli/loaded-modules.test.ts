@@ -81,6 +81,8 @@ test('a scenario of blackstart.yaml is found without the built-in suites', () =>
 });
 
 test('from the second start on, a checkout needs no TypeScript compiler', () => {
+  // Vitest turns the compile cache off when it measures coverage.
+  vi.stubEnv('NODE_DISABLE_COMPILE_CACHE', undefined);
   vi.stubEnv('XDG_CACHE_HOME', temporaryFolder({}));
   onTestFinished(() => void vi.unstubAllEnvs());
   const hasCompiled = (): boolean => loadedBy('--help').some((name) => name.includes('amaro'));
