@@ -139,6 +139,7 @@ export { afterPrevious, afterRecovery, at } from './model/scenario/schedule.ts';
 export type { Operation } from './model/scenario/system.ts';
 export {
   all,
+  eventNode,
   machine,
   majority,
   minority,

@@ -1,7 +1,8 @@
 import { UsageError } from '../core/errors/errors.ts';
+import { nodeEventSchema } from '../model/scenario/node-event.ts';
 import type { Injection } from '../model/scenario/schedule.ts';
 import type { Target } from '../model/scenario/target.ts';
-import { parseReference } from '../model/scenario/target.ts';
+import { describeTarget, parseReference } from '../model/scenario/target.ts';
 import type { Topology } from '../model/scenario/topology.ts';
 
 /**
@@ -11,6 +12,29 @@ import type { Topology } from '../model/scenario/topology.ts';
 export function checkTarget(target: Target, topology: Topology, entry: string): void {
   assertExists(target, topology, entry);
   assertUnambiguous(target, topology, entry);
+}
+
+/** Rejects an invalid event, and the target `event` without one. */
+export function checkEvent(
+  { event, target }: Pick<Injection, 'event' | 'target'>,
+  topology: Topology,
+  entry: string,
+): void {
+  const refuse = (message: string): never => {
+    throw new UsageError(`${entry}: ${message}`, { hint: 'docs/scenarios.md describes events.' });
+  };
+  if (event === undefined) {
+    if (target.selection.select === 'event')
+      refuse('expected an `event` to wait for, because the target is the node of the event');
+    return;
+  }
+  const { on, withinMs: _, afterMs: __, ...kind } = event;
+  const [issue] = nodeEventSchema.safeParse(kind).error?.issues ?? [];
+  if (issue !== undefined) refuse(`${['event', ...issue.path].join('.')}: ${issue.message}`);
+  if (on === undefined) return;
+  if (on.selection.select === 'event' || on.order.order !== 'together')
+    refuse(`expected machines without an order in \`on\`, found ${describeTarget(on)}`);
+  checkTarget(on, topology, entry);
 }
 
 /** Rejects a command without one service to run in, and settings that name the wrong machines. */
@@ -36,7 +60,7 @@ export function checkAgainstTopology(
       'Without `hostname`, the new machine has the name of the old one.',
     );
   }
-  const isSingle = selection.select === 'role' || selection.select === 'machine';
+  const isSingle = ['role', 'machine', 'event'].includes(selection.select);
   const isOneName = selection.select === 'named' && selection.names.length === 1;
   if ((kind === 'move-disk' || 'hostname' in settings) && !isSingle && !isOneName)
     refuse('expected one machine as the target', 'Write one entry for each machine.');

@@ -1,6 +1,7 @@
 import type { Configs } from '../clusters/config-files/with-config.ts';
 import { shellQuote } from '../core/text/shell-quote.ts';
 import { type Header, HISTORY_VERSION, type WorkloadFacts } from '../history/format/header.ts';
+import { describeNodeEvent, EVENT_WITHIN_MS } from '../model/scenario/node-event.ts';
 import { defaultTiming, exceptionsOf, type Scenario } from '../model/scenario/scenario.ts';
 import type { Injection } from '../model/scenario/schedule.ts';
 import { recordedSettings, shownSettings } from '../model/scenario/step.ts';
@@ -160,6 +161,7 @@ export const plannedFault = ({
   when,
   jitterMs,
   tick,
+  event,
   until,
   fault,
   target,
@@ -167,6 +169,13 @@ export const plannedFault = ({
   ...when,
   jitterMs,
   ...(tick && { tick }),
+  ...(event && {
+    event: {
+      what: describeNodeEvent(event),
+      withinMs: event.withinMs ?? EVENT_WITHIN_MS,
+      afterMs: event.afterMs ?? 0,
+    },
+  }),
   fault: fault.kind,
   settings: recordedSettings(fault),
   lastsMs: fault.lastsMs,

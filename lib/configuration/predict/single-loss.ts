@@ -75,6 +75,7 @@ export function roleOf({ selection, order }: Target): Loss['role'] | undefined {
     case 'role':
       return selection.role === 'serving' ? 'any' : selection.role;
     case 'machine':
+    case 'event':
       return 'any';
     case 'named':
       return selection.names.length === 1 || order.order === 'rolling' ? 'any' : undefined;

@@ -4,7 +4,16 @@ import { recipe } from '../../core/schema/recipe.ts';
 import { formatMs } from '../../core/text/duration.ts';
 import type { Service } from '../../model/cluster/service.ts';
 import { describeExit } from '../../model/cluster/service-startup.ts';
+import type { EventPlace } from '../../model/scenario/event-watcher.ts';
 import { type FaultContext, type FaultSpec, fault } from '../../model/scenario/fault.ts';
+import {
+  describeNodeEvent,
+  describeReport,
+  eventOfWait,
+  isReported,
+  nodeEventSchema,
+} from '../../model/scenario/node-event.ts';
+import type { NodeEvent } from '../../model/scenario/schedule.ts';
 import {
   commandOf,
   commandOptions,
@@ -29,14 +38,17 @@ import {
 
 const condition = z.enum(['listening', 'stopped', 'primary', 'replica']);
 
-/** Waits until every targeted service is in a state, or until a command succeeds in it. */
+/** Waits until every targeted service is in a state, has had an event, or until a command succeeds in it. */
 export const wait = recipe({
   word: 'wait',
   options: z.strictObject({
-    until: condition
+    until: z
+      .union([condition, nodeEventSchema], {
+        error: `expected ${condition.options.join(', ')} or an event such as { log: ready }`,
+      })
       .exactOptional()
       .describe(
-        'The service accepts connections, has exited, or reports a role. Default: listening, unless there is a command.',
+        'The service accepts connections, has exited, reports a role, or has an event. A role or a state may already hold. Default: listening, unless there is a command.',
       ),
     ...commandOptions.shape,
     withinMs: withinOption,
@@ -46,7 +58,11 @@ export const wait = recipe({
     const hasCommand = commandOf(command) !== undefined;
     if (hasCommand && until !== undefined)
       throw new UsageError('expected until or a command, found both', { hint: 'Write two steps.' });
-    const awaited = hasCommand ? command : { until: until ?? 'listening' };
+    const awaited = hasCommand
+      ? command
+      : typeof until === 'object'
+        ? { event: JSON.stringify(until) }
+        : { until: until ?? 'listening' };
     return {
       kind: 'wait',
       settings: { ...awaited, withinMs },
@@ -58,6 +74,8 @@ export const wait = recipe({
 
 const settingsSchema = commandSettings.extend({
   until: condition.exactOptional(),
+  /** Settings are scalars, so this is JSON. */
+  event: z.string().exactOptional(),
   withinMs: withinSetting,
 });
 
@@ -69,11 +87,70 @@ export const waitStep = fault({
   affects: 'services',
   needs: [],
   settings: settingsSchema,
-  optionsOf: optionsOfCommand,
-  inject: async (context, settings) =>
-    stepInServices(context, (service) => awaitCondition(service, context, settings)),
+  optionsOf: ({ event, ...settings }) => ({
+    ...(event !== undefined && { until: JSON.parse(event) }),
+    ...optionsOfCommand(settings),
+  }),
+  inject: async (context, settings) => {
+    const event = eventOfWait(settings);
+    return stepInServices(context, (service) =>
+      event
+        ? awaitEvent(service, context, { ...settings, event })
+        : awaitCondition(service, context, settings),
+    );
+  },
   heal: nothingToHeal,
 });
+
+async function awaitEvent(
+  service: Service,
+  context: FaultContext,
+  { event, withinMs }: { readonly event: NodeEvent; readonly withinMs: number },
+): Promise<Outcome> {
+  const { events, signal } = context;
+  const isAt = ({ machine, service: name = service.name, system = service.system }: EventPlace) =>
+    machine === service.machine && name === service.name && system === service.system;
+  const done = new AbortController();
+  const ending = AbortSignal.any([done.signal, signal ?? []].flat());
+  using _watch = { [Symbol.dispose]: () => done.abort() };
+  const next = events.next(event, { isAt, withinMs, signal: ending });
+  const first = await checkReport(service, context, event);
+  if (first !== undefined && first.failure === undefined) return first;
+  const seen = await next;
+  if (seen !== undefined) return { observed: seen.what };
+  if (signal?.aborted === true) return failed('the wait was interrupted');
+  const last = await checkReport(service, context, event);
+  if (last !== undefined && last.failure === undefined) return last;
+  const what =
+    'role' in event ? `it was not ${event.role}` : `${describeNodeEvent(event)} did not come`;
+  const why = last === undefined ? '' : `: ${last.failure}`;
+  return { ...failed(`${what} within ${formatMs(withinMs)}${why}`), timedOut: true };
+}
+
+/** Whether a service has a role or a state now. Undefined for other events. */
+async function checkReport(
+  service: Service,
+  { observations }: FaultContext,
+  event: NodeEvent,
+): Promise<Outcome | undefined> {
+  if (!('role' in event || 'state' in event)) return undefined;
+  const down = await whyDown(service);
+  // The last poll may be older than the exit.
+  if (down !== undefined && !('role' in event && event.role === 'none')) return failed(down);
+  const seen = observations().get(service.system)?.get(service.machine);
+  if (seen !== undefined && isReported(event, seen)) return { observed: describeReport(event) };
+  return failed(
+    'role' in event
+      ? `its role is ${seen?.role ?? 'unknown'}`
+      : `it has the ${describeReport({ state: seen?.state ?? {} })}`,
+  );
+}
+
+async function whyDown(service: Service): Promise<string | undefined> {
+  const { running, exitCode } = await service.state();
+  if (running) return undefined;
+  return exitCode === undefined ? 'it does not run' : `it ${await describeExit(service, exitCode)}`;
+}
 
 const POLL_EVERY_MS = 200;
 /** A product's own tools are slow to start, and would take CPU time from the cluster. */
@@ -104,17 +181,15 @@ async function awaitCondition(
 /** One check. A failure means that the condition does not hold yet. */
 async function poll(
   service: Service,
-  { observations, signal }: FaultContext,
+  { signal }: FaultContext,
   settings: Settings,
   withinMs: number,
 ): Promise<Outcome> {
   const { until, user } = settings;
-  const { running, exitCode } = await service.state();
-  if (until === 'stopped') return running ? failed('it runs') : { observed: 'it does not run' };
-  if (!running)
-    return failed(
-      exitCode === undefined ? 'it does not run' : `it ${await describeExit(service, exitCode)}`,
-    );
+  if (until === 'stopped')
+    return (await service.state()).running ? failed('it runs') : { observed: 'it does not run' };
+  const down = await whyDown(service);
+  if (down !== undefined) return failed(down);
   const command = commandOf(settings);
   if (command !== undefined) {
     const result = await service.run(command, { withinMs, user, signal });
@@ -129,12 +204,8 @@ async function poll(
       ...(hasSucceeded(result, settings) ? { observed } : failed(observed)),
     };
   }
-  if (until === 'listening') {
-    if (service.port === undefined) return unneeded('it runs, and has no port');
-    const answer = await service.reach();
-    const observed = `port ${service.port} ${answer}`;
-    return answer === 'accepts' ? { observed } : failed(observed);
-  }
-  const { role = 'unknown' } = observations().get(service.system)?.get(service.machine) ?? {};
-  return role === until ? { observed: `role ${role}` } : failed(`its role is ${role}`);
+  if (service.port === undefined) return unneeded('it runs, and has no port');
+  const answer = await service.reach();
+  const observed = `port ${service.port} ${answer}`;
+  return answer === 'accepts' ? { observed } : failed(observed);
 }

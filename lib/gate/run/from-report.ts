@@ -156,8 +156,8 @@ function notRecoveredIn({ history, verdict }: Report): string | undefined {
   const down = isDown ? downNodesIn(history).map(describeDown) : [];
   const unwell = events
     .of('steadiness')
-    .flatMap(({ index, steady, detail }) =>
-      steady || index === undefined
+    .flatMap(({ index, steady, missedEvent, detail }) =>
+      steady || missedEvent || index === undefined
         ? []
         : `before ${entryName(history.header.schedule[index]?.fault ?? '', index)}: ${detail}`,
     );

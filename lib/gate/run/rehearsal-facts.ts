@@ -42,7 +42,9 @@ export function rehearsalFactsOf(given: Report): RehearsalFacts {
   const isStuck =
     header.schedule[reached]?.fault === 'apply' &&
     !anyFailed(resultsOf(history, reached)) &&
-    events.of('steadiness').some(({ index, steady }) => index === reached + 1 && !steady);
+    events
+      .of('steadiness')
+      .some(({ index, steady, missedEvent }) => index === reached + 1 && !steady && !missedEvent);
   return {
     problems,
     reached: isJudged ? reached : -1,

@@ -9,7 +9,7 @@ import type { PeriodicTimer, SystemTimer } from '../../model/product/periodic-ti
 import { type Scenario, timingOf } from '../../model/scenario/scenario.ts';
 import type { Injection } from '../../model/scenario/schedule.ts';
 import { type CheckedFault, checkSchedule } from '../../run/phases/chaos/check-schedule.ts';
-import { injectInOrder, resolveTargetNow } from '../../run/phases/chaos/inject-in-order.ts';
+import { injectDue } from '../../run/phases/chaos/inject-in-order.ts';
 import type { ChaosDriver, Stage } from '../../run/phases/driver.ts';
 import { awaitHealthy, type Health, healthyForMs } from '../../run/phases/health.ts';
 import { plannedFault } from '../../scenario/header.ts';
@@ -188,9 +188,7 @@ export interface InjectOptions {
 /** Injects a fault and heals it. Resolves to the time for which it was active, in ms. */
 async function injectFault(injection: InjectOptions, stage: Stage): Promise<number> {
   const { checked, index, purpose, timers, onMissedTick } = injection;
-  const serving = await stage.findServing?.(checked.injection);
   const random = seededRandom(stage.seed, purpose);
-  const steps = resolveTargetNow(checked.injection.target, { ...stage, serving, random });
   let injectedAt = 0;
   let heldMs = checked.injection.fault.lastsMs;
   const record = (event: HistoryEvent): void => {
@@ -199,8 +197,7 @@ async function injectFault(injection: InjectOptions, stage: Stage): Promise<numb
     if (event.type === 'healed' && event.step === undefined && event.orderedAt !== undefined)
       heldMs = Math.min(heldMs, Math.round(event.orderedAt - injectedAt));
   };
-  const options = { ...stage, serving, timers, onMissedTick, recorder: { record } };
-  await injectInOrder(checked, index, steps, options);
+  await injectDue(checked, index, { ...stage, random, timers, onMissedTick, recorder: { record } });
   return heldMs;
 }
 
@@ -319,6 +316,7 @@ export function injectionTimeOf(
   { timers, pair, random }: InjectionTimeOptions,
 ): InjectionTime {
   if (injection.tick !== undefined) return { delayMs: 0, tick: injection.tick };
+  if (injection.event !== undefined) return { delayMs: 0 };
   const aimed = timers.find(
     (one) => one.sources !== undefined && one.periodMs <= MAX_TARGETED_PERIOD_MS,
   );

@@ -108,6 +108,10 @@ export const steadiness = z.object({
     .describe(
       'Set if the entry was to follow the previous one: the position of the entry that failed or was skipped.',
     ),
+  missedEvent: z
+    .literal(true)
+    .optional()
+    .describe('Set if the entry was not injected because its event did not come.'),
   detail: z.string(),
   unhealthy: z
     .array(unhealthySchema)

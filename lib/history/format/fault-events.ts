@@ -92,6 +92,15 @@ export const injected = z.object({
     .object({ ms: z.number(), resolutionMs: z.number() })
     .exactOptional()
     .describe('For a fault that waited for a timer: the time from the last observed tick to t.'),
+  sinceEvent: z
+    .object({
+      ms: z.number(),
+      resolutionMs: z.number(),
+      machine,
+      what: z.string().describe('The log line, role, state or path that was seen.'),
+    })
+    .exactOptional()
+    .describe('For a fault that waited for an event: the time from that event to t.'),
   proofs: z.array(proof),
 });
 

@@ -63,6 +63,12 @@ export const scheduled = z.object({
     .object({ of: z.string(), afterMs: z.number() })
     .optional()
     .describe('When due, the fault waits for a tick of this timer, and then for afterMs.'),
+  event: z
+    .object({ what: z.string(), withinMs: z.number(), afterMs: z.number() })
+    .optional()
+    .describe(
+      'When due, the fault waits for this event for at most withinMs, and then for afterMs.',
+    ),
   fault: z.string().describe('The kind of the fault or step.'),
   settings: facts,
   lastsMs: z.number(),

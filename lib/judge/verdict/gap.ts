@@ -32,6 +32,7 @@ export type GapCode =
   | 'unsteady'
   | 'unproven'
   | 'not-injected'
+  | 'no-event'
   | 'own-limit'
   | 'rate-not-kept'
   | 'recovered-without-load'

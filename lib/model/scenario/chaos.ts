@@ -5,6 +5,7 @@ import { duration } from '../../core/schema/duration.ts';
 import { isPlain } from '../../core/schema/path.ts';
 import { assertionSchema } from '../../history/format/assertion.ts';
 import { waiverSchema } from '../../history/format/waiver.ts';
+import { eventFields, hasOneKind } from './node-event.ts';
 import type { Scenario } from './scenario.ts';
 
 /**
@@ -37,7 +38,7 @@ const target = z.object({
       .object({ select: z.literal('named'), names: z.array(z.string()) })
       .refine(({ names }) => names.length > 0, { error: 'expected the name of a machine' }),
     z.object({ select: z.literal('some'), count: z.number() }),
-    z.object({ select: z.enum(['all', 'minority', 'majority', 'primaries', 'replicas']) }),
+    z.object({ select: z.enum(['all', 'minority', 'majority', 'primaries', 'replicas', 'event']) }),
   ]),
   order: z.discriminatedUnion('order', [
     z.object({ order: z.enum(['together', 'rolling']) }),
@@ -62,6 +63,15 @@ const scenarioShape = z.object({
       when,
       jitterMs: duration,
       tick: z.object({ of: z.string(), afterMs: duration }).optional(),
+      event: z
+        .strictObject({
+          ...eventFields,
+          on: target.optional(),
+          withinMs: duration.optional(),
+          afterMs: duration.optional(),
+        })
+        .check(hasOneKind)
+        .optional(),
       fault,
       target,
     }),

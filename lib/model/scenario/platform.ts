@@ -2,6 +2,7 @@ import type { Clock } from '../../core/async/clock.ts';
 import type { Progress } from '../../core/async/progress.ts';
 import type { HarnessError } from '../../core/errors/errors.ts';
 import type { Confinement, CpuUse, Restart } from '../../history/format/run-events.ts';
+import type { Instant } from '../../history/instant.ts';
 import type { Capability } from '../cluster/capability.ts';
 import type { FencingGap } from '../cluster/fencing/cluster-manager.ts';
 import type { Machine } from '../cluster/machine.ts';
@@ -17,6 +18,19 @@ export interface LogLine {
   readonly machine: string;
   readonly service: string;
   readonly line: string;
+  /** When it was logged, if that is earlier than its arrival. */
+  readonly happened?: Instant | undefined;
+}
+
+/** A write to a file, or a rename to its name. */
+export interface FileChange {
+  readonly machine: string;
+  /** Absent if all services of the machine see the file. */
+  readonly service?: string | undefined;
+  readonly change: 'written' | 'renamed';
+  /** The absolute path, as the service sees it. */
+  readonly path: string;
+  readonly happened?: Instant | undefined;
 }
 
 /** A service has just been started, after an exit. */

@@ -1,3 +1,4 @@
+import type { Fact } from '../../history/format/values.ts';
 import type { FaultSpec } from './fault.ts';
 import type { Target } from './target.ts';
 
@@ -22,6 +23,7 @@ export interface Injection {
    */
   readonly jitterMs: number;
   readonly tick?: AfterTick;
+  readonly event?: AwaitedEvent;
   /** Heals the fault as soon as clients are served again, or the next write step has ended. Its duration is then a limit. */
   readonly until?: 'served' | 'written';
   readonly fault: FaultSpec;
@@ -34,7 +36,31 @@ export interface AfterTick {
   readonly afterMs: number;
 }
 
+/** Something that happens on a node. */
+export type NodeEvent =
+  /** A service logs a line that matches this regular expression. */
+  | { readonly log: string }
+  /** A node begins to report this role. */
+  | { readonly role: 'primary' | 'replica' | 'none' }
+  /** A node begins to report these values in its state. */
+  | { readonly state: Readonly<Record<string, Fact>> }
+  /** A service writes to a file with this path, which may be a glob. */
+  | { readonly written: string }
+  /** A service renames a file to this path, which may be a glob. */
+  | { readonly renamed: string };
+
+/** Makes a fault that is due wait for the next such event. */
+export type AwaitedEvent = NodeEvent & {
+  /** The machines and the service on which the event counts. By default, all. */
+  readonly on?: Target;
+  /** The longest wait, in ms. The fault is not injected after that, and the run cannot pass. */
+  readonly withinMs?: number;
+  /** The time from the event to the fault, in ms. By default, none. */
+  readonly afterMs?: number;
+};
+
 interface TimingOptions {
+  readonly event?: AwaitedEvent | undefined;
   readonly jitterMs?: number;
   readonly tick?: AfterTick | undefined;
   readonly until?: Injection['until'] | undefined;
@@ -45,8 +71,8 @@ export const at = (
   atMs: number,
   fault: FaultSpec,
   target: Target,
-  { jitterMs = 500, ...timing }: TimingOptions = {},
-): Injection => scheduled({ atMs }, fault, target, { jitterMs, ...timing });
+  timing: TimingOptions = {},
+): Injection => scheduled({ atMs }, fault, target, timing);
 
 /**
  * Schedules a fault for when the cluster has recovered: all earlier faults are healed, and for one
@@ -57,12 +83,8 @@ export const at = (
 export const afterRecovery = (
   fault: FaultSpec,
   target: Target,
-  {
-    withinMs = 60_000,
-    jitterMs = 500,
-    ...timing
-  }: TimingOptions & { readonly withinMs?: number } = {},
-): Injection => scheduled({ recoveredWithinMs: withinMs }, fault, target, { jitterMs, ...timing });
+  { withinMs = 60_000, ...timing }: TimingOptions & { readonly withinMs?: number } = {},
+): Injection => scheduled({ recoveredWithinMs: withinMs }, fault, target, timing);
 
 /**
  * Schedules a step or a fault for when the previous entry has ended: the step is done, or the fault
@@ -78,8 +100,16 @@ const scheduled = (
   when: When,
   fault: FaultSpec,
   target: Target,
-  { jitterMs, tick, until }: TimingOptions & { readonly jitterMs: number },
-): Injection => ({ when, jitterMs, ...(tick && { tick }), ...(until && { until }), fault, target });
+  { tick, event, until, jitterMs = event ? 0 : 500 }: TimingOptions,
+): Injection => ({
+  when,
+  jitterMs,
+  ...(tick && { tick }),
+  ...(event && { event }),
+  ...(until && { until }),
+  fault,
+  target,
+});
 
 /** For a fault with `until: written`: the position of the next write step, or -1. */
 export const awaitedWrite = (

@@ -13,6 +13,7 @@ export type Selection =
   | { readonly select: 'machine'; readonly number: number }
   | { readonly select: 'named'; readonly names: readonly string[] }
   | { readonly select: 'all' | 'minority' | 'majority' | 'primaries' | 'replicas' }
+  | { readonly select: 'event' }
   | { readonly select: 'some'; readonly count: number };
 
 /** The order in which a fault is injected into several machines. */
@@ -80,6 +81,9 @@ export const primaries = (among?: Among): Target => target({ select: 'primaries'
 /** Every machine that reports the replica role. */
 export const replicas = (among?: Among): Target => target({ select: 'replicas' }, among);
 
+/** The machine of the event for which the fault has waited. */
+export const eventNode = (among?: Among): Target => target({ select: 'event' }, among);
+
 /** Only this service of the selected machines. `unplug` and other faults of machines still affect the whole machine. */
 export const service = (name: string, of: Target): Target => ({ ...of, service: name });
 
@@ -114,6 +118,8 @@ function describeSelection(selection: Selection): string {
       return selection.names.join(', ');
     case 'some':
       return `${selection.count} machines`;
+    case 'event':
+      return 'the node of the event';
     case 'all':
       return 'all machines';
     case 'minority':
@@ -137,6 +143,8 @@ export interface Candidates {
   /** By system, because each system reports its own state for the machines that it runs on. */
   readonly observations: ReadonlyMap<string, Observations>;
   readonly serving?: Serving | undefined;
+  /** The machine of the event for which the fault has waited. */
+  readonly eventOn?: string | undefined;
   readonly random: Random;
 }
 
@@ -153,7 +161,7 @@ export function machinesFor(
     readonly services: readonly { readonly name: string }[];
   }[],
 ): readonly string[] {
-  const isByName = ['named', 'machine'].includes(selection.select);
+  const isByName = ['named', 'machine', 'event'].includes(selection.select);
   const isNamed = system !== undefined || isByName;
   const isAnyOne =
     selection.select === 'some' || (selection.select === 'role' && selection.role === 'any');
@@ -173,7 +181,7 @@ export function machinesFor(
  */
 export function resolveTarget(
   { selection, order, system }: Target,
-  { machines, observations, serving = new Map(), random }: Candidates,
+  { machines, observations, serving = new Map(), eventOn, random }: Candidates,
 ): readonly (readonly string[])[] {
   const seen = seenBy(system, observations);
   const chosen = choose(selection, {
@@ -181,6 +189,7 @@ export function resolveTarget(
     reportedState: reportedStateIn(observations),
     observations: seen,
     serving: [...serving].flatMap(([name, busy]) => (name === (system ?? name) ? busy : [])),
+    eventOn,
     random,
   });
   if (chosen.length === 0) return [];
@@ -199,7 +208,7 @@ function seenBy(
   return new Map([...observations.values()].flatMap((seen) => [...seen]));
 }
 
-interface Seen {
+interface Seen extends Pick<Candidates, 'eventOn'> {
   readonly machines: readonly string[];
   readonly observations: Observations;
   readonly serving: readonly string[];
@@ -209,7 +218,7 @@ interface Seen {
 
 function choose(
   selection: Selection,
-  { machines, observations, serving, reportedState, random }: Seen,
+  { machines, observations, serving, reportedState, eventOn, random }: Seen,
 ): readonly string[] {
   const withRole = (reported: string) =>
     machines.filter(
@@ -227,6 +236,8 @@ function choose(
     }
     case 'some':
       return pick(machines, selection.count, random);
+    case 'event':
+      return machines.filter((name) => name === eventOn);
     case 'all':
       return machines;
     case 'minority':

@@ -116,7 +116,8 @@ const isExceeded = ({ verdict, asTrial = verdict, finding, assertion }: Judgemen
   asTrial === 'fail' || (asTrial === 'unknown' && amountOf(finding) > assertion.atMost);
 
 const wasUnsteady = (history: History): boolean =>
-  didNotForm(history) || history.events.of('steadiness').some(({ steady }) => !steady);
+  didNotForm(history) ||
+  history.events.of('steadiness').some(({ steady, missedEvent }) => !steady && !missedEvent);
 
 export const didNotForm = ({ events }: History): boolean =>
   events.of('end').at(-1)?.outcome === 'error' && events.of('phase').at(-1)?.phase === 'form';

@@ -7,7 +7,7 @@ import type { EventOf } from '../../history/history.ts';
 import type { StepResult } from '../../history/step-result.ts';
 import { unreadableMachinesIn } from '../../judge/verdict/down-nodes.ts';
 import { uncheckedNotes } from '../../judge/verdict/unhealthy.ts';
-import { isStep } from '../../model/scenario/step.ts';
+import { entryName, isStep } from '../../model/scenario/step.ts';
 import { faultPhrases } from '../text/wording.ts';
 import { restartNotes } from './restarts.ts';
 
@@ -81,7 +81,17 @@ export const runNotes = (history: History): readonly string[] => [
   ...uncheckedNotes(history),
   ...clusterNotes(history),
   ...new Set(history.events.of('injection').flatMap(({ note }) => note ?? [])),
+  ...eventNotes(history),
 ];
+
+/** How soon each fault has followed its event. */
+const eventNotes = ({ header, events }: History): readonly string[] =>
+  events.of('injected').flatMap(({ index, sinceEvent }) => {
+    if (sinceEvent === undefined) return [];
+    const { ms, resolutionMs, machine, what } = sinceEvent;
+    const name = entryName(header.schedule[index]?.fault ?? '', index);
+    return `${name} came ${formatMs(ms)} ± ${formatMs(resolutionMs)} after its event on ${machine}: ${what}`;
+  });
 
 function factsOf(
   { fault, target, settings, lastsMs }: History['header']['schedule'][number],

@@ -45,6 +45,7 @@ export function describeEvent(
     case 'redundancy':
       return `${event.system}: redundancy ${event.full ? 'full' : 'reduced'}, ${event.detail}`;
     case 'steadiness':
+      if (event.missedEvent) return event.detail;
       return `${event.index === undefined ? '' : `before fault ${event.index + 1}: `}${event.steady ? 'steady' : 'not steady'}: ${event.detail}`;
     case 'log':
       return `${event.machine}/${event.service}: ${event.line}`;

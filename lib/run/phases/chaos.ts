@@ -54,7 +54,17 @@ export async function chaos(
 
 function stageOf(
   context: RunContext,
-  { cluster, fencing, roster, undo, systems, expectedServices, loadPreparer, data }: FormedCluster,
+  {
+    cluster,
+    fencing,
+    roster,
+    events,
+    undo,
+    systems,
+    expectedServices,
+    loadPreparer,
+    data,
+  }: FormedCluster,
   { loadController, generators, observers, isStartingUp, isIdle, healedAt, health }: RunningLoad,
 ): Stage {
   const { topology } = context.scenario;
@@ -63,6 +73,7 @@ function stageOf(
     cluster,
     fencing,
     roster,
+    events,
     undo,
     expectedServices,
     loadController,

@@ -1,3 +1,4 @@
+import { EVENT_WITHIN_MS } from '../../model/scenario/node-event.ts';
 import { type Scenario, type Timing, timingOf } from '../../model/scenario/scenario.ts';
 import type { Injection } from '../../model/scenario/schedule.ts';
 import { isStep } from '../../model/scenario/step.ts';
@@ -43,7 +44,7 @@ export function entrySpans(scenario: Scenario, jitters: readonly number[]): read
   let all = latestOf([]);
   let previous = all;
   return scenario.schedule.map((injection, index) => {
-    const due = beginOf(injection, { all, previous }, well);
+    const due = afterEvent(beginOf(injection, { all, previous }, well), injection);
     const jitterMs = jitters[index] ?? 0;
     const begin = { leastMs: due.leastMs + jitterMs, mostMs: due.mostMs + jitterMs };
     const { kind, lastsMs, settings } = injection.fault;
@@ -68,6 +69,12 @@ const settleOf = ({ recoverWithinMs, watchMs = 0 }: Timing, well: number): Span 
   leastMs: Math.min(well, recoverWithinMs) + watchMs,
   mostMs: PATIENCE * recoverWithinMs + watchMs,
 });
+
+function afterEvent(due: Span, { event }: Injection): Span {
+  if (event === undefined) return due;
+  const { withinMs = EVENT_WITHIN_MS, afterMs = 0 } = event;
+  return { leastMs: due.leastMs + afterMs, mostMs: due.mostMs + withinMs + afterMs };
+}
 
 /** `all` is the end of all earlier entries, and `previous` the end of the last one. */
 function beginOf(
@@ -101,6 +108,7 @@ function stepsOf(selection: Injection['target']['selection'], machines: number):
   switch (selection.select) {
     case 'role':
     case 'machine':
+    case 'event':
       return 1;
     case 'named':
       return selection.names.length;

@@ -9,6 +9,7 @@ import { ATTACHED_SYSTEM as OTHERS } from '../../model/cluster/attached-project.
 import { isExcepted } from '../../model/cluster/health-check.ts';
 import type { Machine } from '../../model/cluster/machine.ts';
 import type { Roster } from '../../model/cluster/roster.ts';
+import type { EventWatcher } from '../../model/scenario/event-watcher.ts';
 import type { Observation, Redundancy, System, Watcher } from '../../model/scenario/system.ts';
 import { machinesWith } from '../../model/scenario/system.ts';
 import { markJoining, servicePaths, withRetiredVoters } from './members.ts';
@@ -28,6 +29,7 @@ export interface ObserverOptions {
   /** The machines of all systems. */
   readonly allMachines?: readonly Machine[];
   readonly roster?: Roster | undefined;
+  readonly events?: Pick<EventWatcher, 'onPoll'>;
   /** The poll interval in ms, if the machine responds within it. */
   readonly everyMs: number;
   /** The scenario's exceptions. `SYSTEM/shards` accepts a layout that lacks redundancy. */
@@ -118,7 +120,7 @@ export function startObserver(options: ObserverOptions): Observer {
     reported = { full, detail, since, reportedAt: now, ...(isProvisional && { isProvisional }) };
   };
 
-  const onPoll = (machine: Machine, polled: Observation): void => {
+  const onPoll = (machine: Machine, polled: Observation, askedAt: number): void => {
     const { name } = machine;
     const observation = markJoining(withExceptions(polled, name, options), machine, {
       roster,
@@ -134,6 +136,7 @@ export function startObserver(options: ObserverOptions): Observer {
     else if (!downSince.has(name)) downSince.set(name, clock.now());
     recordPoll(name, observation, options);
     report();
+    options.events?.onPoll({ machine: name, system: system.name, observation, askedAt });
   };
 
   let pause: Promise<unknown> | undefined;
@@ -203,7 +206,7 @@ function trackAnswers({ clock, system }: ObserverOptions): {
 }
 
 interface PollListener {
-  onPoll(machine: Machine, observation: Observation): void;
+  onPoll(machine: Machine, observation: Observation, askedAt: number): void;
   /** What the next poll must wait for. */
   pause(): Promise<unknown> | undefined;
   onMembers(machines: readonly Machine[]): void;
@@ -224,9 +227,10 @@ function startPolls(
     for (let beat = 0; ;) {
       if (pause() !== undefined) await pause();
       if (signal.aborted) return;
+      const askedAt = clock.now();
       const observation = await watcher.observe();
       if (signal !== stopping.signal) return;
-      onPoll(machine, observation);
+      onPoll(machine, observation, askedAt);
       // Polls are aligned, so that the harness wakes once for all machines.
       const sinceMs = clock.now() - startedAt;
       beat = Math.max(beat + 1, Math.ceil(sinceMs / everyMs));

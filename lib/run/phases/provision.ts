@@ -3,6 +3,7 @@ import { UndoStack } from '../../core/async/undo.ts';
 import { createRoster, type Roster } from '../../model/cluster/roster.ts';
 import { assertNoneExited } from '../../model/cluster/service-startup.ts';
 import { phaseMarkersIn } from '../../model/product/recovery.ts';
+import { type EventWatcher, eventWatcher } from '../../model/scenario/event-watcher.ts';
 import type { Fencing } from '../../model/scenario/fencing.ts';
 import type { Cluster, LogLine } from '../../model/scenario/platform.ts';
 import { systemInRun } from '../../model/scenario/system.ts';
@@ -18,6 +19,7 @@ export interface ProvisionedCluster extends Loads {
   readonly fencing: Fencing | undefined;
   /** Set if its members can change. */
   readonly roster?: Roster | undefined;
+  readonly events: EventWatcher;
   /** Heals the faults that are still active. */
   readonly undo: UndoStack;
   /** Whether the platform starts the services, and restarts them by the user's policy. */
@@ -34,8 +36,10 @@ export async function provision(
   const { topology, workloads } = scenario;
   const { onRestart, paths = [], needs = capabilitiesFor(scenario, context.faults) } = context;
   let recordsLogs = true;
-  const onLog = (log: LogLine): void => {
+  const events = eventWatcher(clock);
+  const onLog = ({ happened, ...log }: LogLine): void => {
     if (!recordsLogs) return;
+    events.onLog({ ...log, happened });
     const signs = phaseMarkersIn(log.line, paths);
     recorder.record({ t: timeline.now(), type: 'log', ...log, ...(signs.length > 0 && { signs }) });
   };
@@ -61,6 +65,7 @@ export async function provision(
     cluster: { ...created, machines, revisions: topology.revisions },
     fencing,
     roster,
+    events,
     undo,
     isUsersDeployment: platformPlanOf(topology).startsServices === true,
     stopRecordingLogs: () => {

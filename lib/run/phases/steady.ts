@@ -41,6 +41,7 @@ export async function steady(context: RunContext, formed: FormedCluster): Promis
   const observers = formed.systems.map((placed) =>
     onFailure.use(
       startObserver({
+        events: formed.events,
         ...asLoaded(placed, [...scenario.workloads, ...idle]),
         clock,
         timeline,

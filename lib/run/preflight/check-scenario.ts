@@ -108,6 +108,8 @@ function countOf(selection: Selection, possible: number): number {
   switch (selection.select) {
     case 'role':
       return selection.role === 'serving' ? possible : 1;
+    case 'event':
+      return 1;
     case 'some':
       return selection.count;
     case 'minority':

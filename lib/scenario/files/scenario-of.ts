@@ -13,6 +13,7 @@ import { workloads } from '../../workloads/index.ts';
 import {
   assertionProblems,
   duplicateNames,
+  eventProblems,
   type Known,
   refusedSettings,
   targetProblems,
@@ -159,7 +160,9 @@ export function faultAt(
     report(...targetProblems({ target, fault: spec }, topology, [...path, 'target']));
   if (spec === undefined) return undefined;
   report(...refusedSettings(spec, [...path, key]));
-  return injectionOfEntry(entry, spec, target);
+  const injection = injectionOfEntry(entry, spec, target);
+  if (topology !== undefined) report(...eventProblems(injection, topology, path));
+  return injection;
 }
 
 const isThere = <T>(value: T | undefined): value is T => value !== undefined;

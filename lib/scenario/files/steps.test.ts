@@ -8,6 +8,7 @@ import { headerOf } from '../header.ts';
 import { documentOf } from './document-of.ts';
 import { readScenario } from './read-scenario.ts';
 import { encodeDocument, yamlOf } from './write-scenario.ts';
+import { suiteOf } from './write-suite.ts';
 
 const HEAD =
   'name: steps\ntitle: Steps\ntopology: redis-sentinel\nworkloads: [set: { on: redis }]\nexpect: []\n';
@@ -38,6 +39,29 @@ schedule:
   expect(second).toEqual(first);
 });
 
+test('events keep their meaning when a scenario is written and read again', () => {
+  const kill = 'at: 1s, fault: { kill: { downFor: 1s } }';
+  const { path, ...first } = read(`
+schedule:
+  - { ${kill}, event: { log: '\\d+ keys', on: ${REDIS}, withinMs: 5s, afterMs: 20ms }, target: event }
+  - { ${kill}, event: { role: primary }, jitterMs: 500ms, target: { machines: event, service: redis } }
+  - { ${kill}, event: { renamed: '*.rdb' }, target: all }
+  - { at: 1s, step: { wait: { until: { state: { link: up } } } }, target: ${REDIS} }`);
+  expect(first.schedule[0]).toMatchObject({
+    jitterMs: 0,
+    event: { log: '\\d+ keys', on: { service: 'redis' }, withinMs: 5_000, afterMs: 20 },
+    target: { selection: { select: 'event' } },
+  });
+  const document = documentOf(readScenario(path));
+  if ('because' in document) throw new Error(document.because.join());
+  const written = encodeDocument(document, '/');
+  const { path: _, ...second } = read(yamlOf(written));
+  expect(second).toEqual(first);
+  expect(suiteOf({ document, written })).toContain(
+    "eventNode(), { event: { log: '\\\\d+ keys', withinMs: seconds(5), afterMs: milliseconds(20), on: service('redis', named('redis-1')) } })",
+  );
+});
+
 test.each([
   ['LF', Buffer.from('echo ä\necho b\n')],
   ['CRLF and a byte order mark', Buffer.from('\ufeffecho ä\r\necho b\r\n')],
@@ -59,6 +83,12 @@ test('a script in Latin-1 keeps its bytes, also in a saved scenario', () => {
 });
 
 test.each([
+  ["step: stop-service, event: { log: '[a' }, target: all", 'unterminated character class'],
+  ["step: { wait: { until: { log: '[a' } } }, target: all", 'unterminated character class'],
+  ['step: stop-service, event: { log: a, role: primary }, target: all', 'found log, role'],
+  ['step: stop-service, event: { role: leader }, target: all', 'primary'],
+  ['step: stop-service, event: { log: a, on: { named: [db] } }, target: all', 'expected a machine'],
+  ['step: stop-service, target: event', 'expected an `event` to wait for'],
   [
     'step: { exec: { command: ls } }, target: one',
     'expected a target with a service, because redis-1 runs redis, sentinel',

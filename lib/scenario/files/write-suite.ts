@@ -73,13 +73,15 @@ function faultCode(
   written: WrittenDocument['schedule'][number] | undefined,
   use: UseImport,
 ): string {
-  const { at, withinMs, jitterMs, tick, until } = injection;
+  const { at, withinMs, jitterMs, tick, event, until } = injection;
+  const on = event?.on;
   const delayMs = delayOf(at);
   const further = {
     ...(delayMs === undefined || delayMs === 0 ? {} : { delayMs }),
     ...(withinMs === undefined ? {} : { withinMs }),
     ...(jitterMs === undefined ? {} : { jitterMs }),
     ...(tick && { tick }),
+    ...(event && { event: { ...event, on: on && (() => targetCode(targetOf(on), use)) } }),
     ...(until && { until }),
   };
   const options = Object.keys(further).length === 0 ? [] : [literal(further, written, use)];
@@ -120,6 +122,8 @@ function selectionCode(selection: Selection, system: string | undefined, use: Us
       return fixed(`${use('machine')}(${selection.number})`);
     case 'named':
       return fixed(`${use('named')}(${selection.names.map(text).join(', ')})`);
+    case 'event':
+      return among('eventNode');
     default:
       return among(selection.select);
   }
@@ -174,8 +178,9 @@ function call(named: Named, written: unknown, use: UseImport): string {
   return `${use(toCamelCase(word))}(${literal(given, inFile, use)})`;
 }
 
-/** A value as code. `written` is the same value in file syntax. */
+/** A value as code. `written` is the same value in file syntax. A function returns its own code. */
 function literal(value: unknown, written: unknown, use: UseImport): string {
+  if (typeof value === 'function') return value();
   if (typeof value === 'number') {
     return typeof written === 'string' ? durationCode(value, use) : count(value);
   }

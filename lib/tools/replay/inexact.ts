@@ -17,6 +17,9 @@ export function inexactIn(history: History, scenario: Scenario): readonly string
     if (injected.length === 0) return [`fault ${index + 1} was not injected in the original run`];
     return [
       ...('recoveredWithinMs' in injection.when ? [inexactTime(index, injected, history)] : []),
+      ...(injection.event
+        ? [`fault ${index + 1} waited for an event: its time depends on the system`]
+        : []),
       ...inexactTargets(index, whom, injected),
     ];
   });
@@ -52,6 +55,10 @@ function inexactTargets(
     case 'role':
       return [
         `fault ${index + 1} hit ${met} because of its role: the system decides which machine has that role`,
+      ];
+    case 'event':
+      return [
+        `fault ${index + 1} hit ${met} because of its event: the system decides where it comes first`,
       ];
     case 'members':
       return [`fault ${index + 1} hit ${met}, chosen from the members at that time`];

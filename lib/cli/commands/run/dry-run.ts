@@ -142,7 +142,7 @@ function faultLines({
   const limit = entry.until ? ` until ${ends[entry.until]}, at most` : '';
   const lasts = entry.lastsMs > 0 ? `${limit} for ${formatMs(entry.lastsMs)}` : '';
   return [
-    `    ${number}  ${time(entry, jitterMs)}${afterTick(entry)}: ${entry.fault}${lasts}${settingsText(entry.settings)}`,
+    `    ${number}  ${time(entry, jitterMs)}${afterEvent(entry)}${afterTick(entry)}: ${entry.fault}${lasts}${settingsText(entry.settings)}`,
     ...(isUntargeted(entry.fault) ? [] : [`       at ${entry.target}: ${describeTargets(whom)}`]),
     ...(note === undefined ? [] : [`       note: ${note}`]),
     ...expected.map((one) => `       expected: ${describeLimit({ ...one, blow: undefined })}`),
@@ -169,6 +169,11 @@ function conditionLines(injections: readonly FaultPlan[]): readonly string[] {
     : [];
 }
 
+const afterEvent = ({ event }: FaultPlan['entry']): string =>
+  event === undefined
+    ? ''
+    : `, and then ${event.afterMs > 0 ? `${formatMs(event.afterMs)} after` : 'at'} ${event.what}, if that comes within ${formatMs(event.withinMs)}`;
+
 const afterTick = ({ tick }: FaultPlan['entry']): string =>
   tick === undefined ? '' : `, and then ${formatMs(tick.afterMs)} after a tick of ${tick.of}`;
 
@@ -193,6 +198,8 @@ function describeTargets(targets: FaultPlan['whom']): string {
       return `${targets.machines.join(', ')}, chosen by the seed`;
     case 'role':
       return `whichever of ${targets.among.join(', ')} has the role at that time`;
+    case 'event':
+      return `whichever of ${targets.among.join(', ')} has it first`;
     case 'members':
       return `chosen from those of ${targets.among.join(', ')} that are members at that time`;
     case 'seed-and-order':

@@ -96,8 +96,8 @@ interface HeldStep {
 const LEAST_HELD_MS = 4_000;
 
 export function heldStepsIn({ header, events }: History): readonly HeldStep[] {
-  return header.schedule.flatMap(({ fault, afterPreviousMs, jitterMs, tick }, index) => {
-    if (!isStep(fault) || afterPreviousMs === undefined || tick) return [];
+  return header.schedule.flatMap(({ fault, afterPreviousMs, jitterMs, tick, event }, index) => {
+    if (!isStep(fault) || afterPreviousMs === undefined || tick || event) return [];
     const beganAt = events.of('injection').find((one) => one.index === index)?.t ?? 0;
     const healedAt = events.of('healed').findLast((one) => one.index === index - 1)?.t ?? beganAt;
     const heldMs = beganAt - healedAt - afterPreviousMs - jitterMs;

@@ -84,8 +84,15 @@ function unsteadiness(history: History): Gap[] {
  */
 function unsteady(history: History, check: EventOf<'steadiness'>): Gap {
   const { index, step, detail, stoppedBy } = check;
-  if (index !== undefined && stoppedBy !== undefined) {
+  if (index !== undefined && (stoppedBy !== undefined || check.missedEvent)) {
     const name = entryName(history.header.schedule[index]?.fault ?? '', index);
+    if (check.missedEvent)
+      return {
+        ...inconclusive('no-event', `${name} was skipped, because ${detail}`, {
+          faultIndex: index,
+        }),
+        next: 'Only an event after the entry is due counts. Compare the event with the logs and the history of this run. Then correct it, make the entry due earlier, or raise `withinMs` of the event.',
+      };
     return notInjected(
       { because: `${name} was skipped, because ${detail}` },
       { faultIndex: index },

@@ -8,7 +8,7 @@ import type { Scenario } from '../../../model/scenario/scenario.ts';
 import { afterPrevious, awaitedWrite, type Injection } from '../../../model/scenario/schedule.ts';
 import { entryName, isStep } from '../../../model/scenario/step.ts';
 import { platformPlanOf, type Topology } from '../../../model/scenario/topology.ts';
-import { checkAgainstTopology, checkTarget } from '../../../scenario/check-target.ts';
+import { checkAgainstTopology, checkEvent, checkTarget } from '../../../scenario/check-target.ts';
 
 /** A scheduled fault whose kind is known and whose settings are valid. */
 export interface CheckedFault {
@@ -53,6 +53,7 @@ function check(
   faults: readonly AnyFault[],
 ): CheckedFault {
   checkTarget(injection.target, topology, name);
+  checkEvent(injection, topology, name);
   const { kind } = injection.fault;
   const fault = faults.find((candidate) => candidate.kind === kind);
   if (fault === undefined) {

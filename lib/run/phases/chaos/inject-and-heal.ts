@@ -13,6 +13,7 @@ import type { Machine } from '../../../model/cluster/machine.ts';
 import type { Service, ServiceState } from '../../../model/cluster/service.ts';
 import { awaitStartup, type StartupOptions } from '../../../model/cluster/service-startup.ts';
 import type { SystemTimer } from '../../../model/product/periodic-timer.ts';
+import type { SeenEvent } from '../../../model/scenario/event-watcher.ts';
 import type { FaultContext } from '../../../model/scenario/fault.ts';
 import { scopeOf } from '../../../model/scenario/fault.ts';
 import type { Fencing } from '../../../model/scenario/fencing.ts';
@@ -28,6 +29,7 @@ import {
 } from '../../../model/scenario/target.ts';
 import type { Health } from '../health.ts';
 import { recordedAbsent } from '../members.ts';
+import { sinceEvent } from './await-event.ts';
 import { awaitTick, type TickWatch } from './await-tick.ts';
 import type { CheckedFault } from './check-schedule.ts';
 import { performStep } from './perform-step.ts';
@@ -43,6 +45,9 @@ export interface InjectAndHealOptions {
   readonly cluster: Cluster;
   /** Returns the latest observations of each system's machines. */
   readonly observations: () => Candidates['observations'];
+  readonly events: FaultContext['events'];
+  /** The event for which this fault has waited. */
+  readonly seen?: SeenEvent | undefined;
   readonly expectedServices: FaultContext['expectedServices'];
   readonly changeLoad?: FaultContext['changeLoad'];
   readonly roster?: FaultContext['roster'];
@@ -93,6 +98,8 @@ export async function injectAndHeal(
   const place = step === undefined ? { index } : { index, step };
   const id = `${run}_${index}${step === undefined ? '' : `_${step}`}`;
   const random = seededRandom(seed, `blow ${index} ${step ?? 0}`);
+  // Only the first machine of an order follows the event.
+  const seen = step ? undefined : options.seen;
   const scope = scopeOf(fault, target);
   const found = contextOf({ ...target, ...fault }, chosen, {
     ...options,
@@ -134,7 +141,7 @@ export async function injectAndHeal(
       `${name} ends`,
       typeof withinMs === 'number' ? withinMs : undefined,
     );
-    return await performStep(fault, all, { ...options, place });
+    return await performStep(fault, all, { ...options, place, seen });
   }
   const idle = await stoppedAmong(fault.affects === 'services' ? all.services : []);
   const context = { ...all, services: all.services.filter((service) => !idle.has(service)) };
@@ -178,6 +185,7 @@ export async function injectAndHeal(
     ...(active.orderedAt === undefined ? {} : { orderedAt: timeline.at(active.orderedAt) }),
     provenAt: timeline.now(),
     ...moment,
+    ...sinceEvent(seen, active),
     proofs: [
       ...[...idle].flatMap(([service, { finished }]) =>
         finished ? [] : alreadyDownProof(service),
@@ -323,6 +331,7 @@ function contextOf(
     cluster,
     changeLoad,
     observations,
+    events,
     writeData,
     expectedServices,
     redundancyOf,
@@ -355,6 +364,7 @@ function contextOf(
     service,
     reportedState: reportedStateIn(observations()),
     observations,
+    events,
     expectedServices,
     redundancyOf,
   };

@@ -1,6 +1,7 @@
 import type { Recorder } from '../../../history/history.ts';
 import { anyFailed } from '../../../history/step-result.ts';
 import { machinesFor, resolveTarget, type Target } from '../../../model/scenario/target.ts';
+import { awaitEvent } from './await-event.ts';
 import type { CheckedFault } from './check-schedule.ts';
 import { type InjectAndHealOptions, injectAndHeal, untilHealDue } from './inject-and-heal.ts';
 
@@ -14,15 +15,31 @@ export const resolveTargetNow = (
     cluster,
     observations,
     serving,
+    seen,
     random,
-  }: Pick<InjectAndHealOptions, 'cluster' | 'observations' | 'serving' | 'random'>,
+  }: Pick<InjectAndHealOptions, 'cluster' | 'observations' | 'serving' | 'seen' | 'random'>,
 ): Steps =>
   resolveTarget(target, {
     machines: machinesFor(target, cluster.machines),
     observations: observations(),
     serving,
+    eventOn: seen?.machine,
     random,
   });
+
+/** Runs an entry that is due. It waits for its event, if it has one, and then chooses its targets. */
+export async function injectDue(
+  checked: CheckedFault,
+  index: number,
+  stage: InjectAndHealOptions,
+): Promise<void> {
+  const { event, target } = checked.injection;
+  const serving = await stage.findServing?.(checked.injection);
+  const seen = event && (await awaitEvent(event, { target, index }, { ...stage, serving }));
+  if (event !== undefined && seen === undefined) return;
+  const options = { ...stage, serving, seen };
+  await injectInOrder(checked, index, resolveTargetNow(target, options), options);
+}
 
 /** Runs one scheduled fault, from its first injection to the proof that its last step is healed. */
 export async function injectInOrder(

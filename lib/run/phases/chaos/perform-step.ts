@@ -3,8 +3,10 @@ import { withoutSecrets } from '../../../core/text/secrets.ts';
 import type { Recorder } from '../../../history/history.ts';
 import { anyFailed, type StepResult } from '../../../history/step-result.ts';
 import type { Timeline } from '../../../history/timeline.ts';
+import type { SeenEvent } from '../../../model/scenario/event-watcher.ts';
 import type { ConfiguredFault, FaultContext } from '../../../model/scenario/fault.ts';
 import { entryName } from '../../../model/scenario/step.ts';
+import { sinceEvent } from './await-event.ts';
 
 export interface PerformStepOptions {
   readonly timeline: Timeline;
@@ -13,6 +15,7 @@ export interface PerformStepOptions {
   readonly signal?: AbortSignal | undefined;
   /** Ends the step early, and the run continues. */
   readonly healSignal?: AbortSignal | undefined;
+  readonly seen: SeenEvent | undefined;
   /** Its position in the schedule. */
   readonly place: { readonly index: number; readonly step?: number };
 }
@@ -21,13 +24,20 @@ export interface PerformStepOptions {
 export async function performStep(
   step: ConfiguredFault,
   context: FaultContext,
-  { timeline, recorder, progress, signal, healSignal, place }: PerformStepOptions,
+  { timeline, recorder, progress, signal, healSignal, place, seen }: PerformStepOptions,
 ): Promise<void> {
   const ending = AbortSignal.any([signal, healSignal].filter((one) => one !== undefined));
   const active = await step.inject({ ...context, signal: ending });
   const { at, uncertaintyMs } = active;
   const proofs = [...(await active.prove())];
-  recorder.record({ t: timeline.at(at), type: 'injected', ...place, uncertaintyMs, proofs });
+  recorder.record({
+    t: timeline.at(at),
+    type: 'injected',
+    ...place,
+    uncertaintyMs,
+    ...sinceEvent(seen, active),
+    proofs,
+  });
   const results = (await active.perform?.()) ?? [];
   signal?.throwIfAborted();
   recorder.record({

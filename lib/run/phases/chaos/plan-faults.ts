@@ -18,6 +18,8 @@ export type PlannedTargets =
   | { readonly by: 'seed'; readonly machines: readonly string[] }
   /** The machine that reports the role at the injection. */
   | { readonly by: 'role'; readonly among: readonly string[] }
+  /** The machine on which its event happens. */
+  | { readonly by: 'event'; readonly among: readonly string[] }
   /** It depends on the machines that have joined or were retired by then. */
   | { readonly by: 'members'; readonly among: readonly string[] }
   /** It depends on the seed and on the order of the injections, which is not known. */
@@ -49,8 +51,9 @@ export function planFaults(
   ].some(({ kind }) => ['join', 'retire', 'apply'].includes(kind));
   return schedule.map((injection, index) => {
     const { target } = injection;
-    const whom = planTargets(target, topology, chosen.get(injection) ?? [], isOrdered);
-    const isFixed = whom.by === 'role' || ['named', 'machine'].includes(target.selection.select);
+    const whom = planTargets(injection, topology, chosen.get(injection) ?? [], isOrdered);
+    const isFixed =
+      whom.by === 'role' || ['named', 'machine', 'event'].includes(target.selection.select);
     return {
       injection,
       jitterMs: jitters[index] ?? 0,
@@ -78,7 +81,8 @@ function hasKnownOrder(schedule: readonly Injection[], jitters: readonly number[
   const isTight = times.some((time, index) => time - (times[index - 1] ?? -APART_MS) < APART_MS);
   // It may begin before an earlier entry that has a later fixed time.
   const isChained = schedule.some(({ when }) => 'afterPreviousMs' in when) && times.length > 1;
-  return !isMixed && !isTight && !isChained;
+  const hasEvent = schedule.length > 1 && schedule.some(({ event }) => event !== undefined);
+  return !isMixed && !isTight && !isChained && !hasEvent;
 }
 
 const inOrder = (
@@ -141,7 +145,7 @@ export function possibleTargets(target: Target, topology: Topology): readonly st
 }
 
 function planTargets(
-  target: Target,
+  { target, event }: Injection,
   topology: Topology,
   chosen: readonly string[],
   isOrdered: boolean,
@@ -153,6 +157,10 @@ function planTargets(
     case 'named':
       if (selection.names.some((name) => !candidates.includes(name))) return { by: 'role', among };
       return { by: 'name', machines: chosen };
+    case 'event': {
+      const on = event?.on && possibleTargets(event.on, topology);
+      return { by: 'event', among: among.filter((name) => on?.includes(name) ?? true) };
+    }
     case 'machine':
     case 'all':
       return { by: 'name', machines: chosen };

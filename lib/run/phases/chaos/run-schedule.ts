@@ -8,7 +8,7 @@ import { entryName } from '../../../model/scenario/step.ts';
 import type { ChaosDriver, Stage } from '../driver.ts';
 import { awaitHealthy, type Health, type HealthWaitOptions, healthyForMs } from '../health.ts';
 import { type CheckedFault, checkSchedule } from './check-schedule.ts';
-import { injectInOrder, resolveTargetNow } from './inject-in-order.ts';
+import { injectDue } from './inject-in-order.ts';
 import { jittersOf } from './plan-faults.ts';
 
 /**
@@ -70,11 +70,9 @@ async function runSchedule(
       for (const other of earlier.keys())
         if (awaitedWrite(entries, other) === index) await hasLetGo(other);
       const isWritten = (): boolean => ended.has(awaitedWrite(entries, index));
-      const serving = await stage.findServing?.(checked.injection);
       const hasRunbook = target.order.order !== 'rolling' && isRunbookStep(entries[index + 1]);
       const { recorder } = conditions;
-      const options = { ...stage, serving, isWritten, hasRunbook, recorder, signal };
-      await injectInOrder(checked, index, resolveTargetNow(target, options), options);
+      await injectDue(checked, index, { ...stage, isWritten, hasRunbook, recorder, signal });
     };
     injections.push(
       injectWhenDue()
@@ -134,6 +132,8 @@ function startConditions(
         if (event.type === 'injected') waitedMs = 0;
         if (event.type === 'injected') proven[event.index]?.resolve();
         if (event.type === 'healed' && anyFailed(event.results))
+          stoppedBy.set(event.index, event.index);
+        if (event.type === 'steadiness' && event.missedEvent && event.index !== undefined)
           stoppedBy.set(event.index, event.index);
         if (event.type === 'injection' && event.machines.length === 0)
           stoppedBy.set(event.index, event.index);

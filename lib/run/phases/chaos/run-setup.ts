@@ -3,6 +3,7 @@ import { HarnessError } from '../../../core/errors/errors.ts';
 import { HARNESS_LOG_SERVICE } from '../../../history/harness-log.ts';
 import type { HistoryEvent } from '../../../history/history.ts';
 import { placeOfResult, type StepResult } from '../../../history/step-result.ts';
+import type { EventWatcher } from '../../../model/scenario/event-watcher.ts';
 import type { Candidates } from '../../../model/scenario/target.ts';
 import { describeTarget } from '../../../model/scenario/target.ts';
 import type { PlacedSystem } from '../load/loads.ts';
@@ -12,6 +13,7 @@ import type { InjectAndHealOptions } from './inject-and-heal.ts';
 import { injectInOrder, resolveTargetNow } from './inject-in-order.ts';
 
 export interface RunSetupOptions extends Omit<InjectAndHealOptions, 'observations'> {
+  readonly events: EventWatcher;
   readonly systems: readonly PlacedSystem[];
 }
 
@@ -47,13 +49,14 @@ export async function runSetup(
 
 /** Polls the machines without recording it, so that a step can target a role. */
 async function observe(
-  { systems, clock, timeline, cluster, roster, signal }: RunSetupOptions,
+  { systems, clock, timeline, cluster, roster, events, signal }: RunSetupOptions,
   cleanUp: AsyncDisposableStack,
 ): Promise<() => Candidates['observations']> {
   const watching = {
     clock,
     timeline,
     roster,
+    events,
     everyMs: POLL_EVERY_MS,
     allMachines: cluster.machines,
   };

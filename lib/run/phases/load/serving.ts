@@ -25,15 +25,17 @@ const COUNT = { operations: 10, atLeastMs: 500, atMostMs: 3_000 };
  * the nodes knows which one answers. Otherwise the bytes that arrive at the nodes are counted.
  */
 export async function servingBefore(
-  { target: { selection }, when }: Injection,
+  { target, event, when }: Injection,
   options: ServingOptions,
 ): Promise<Serving | undefined> {
-  const isTarget = selection.select === 'role' && selection.role === 'serving';
+  const isTarget = [target.selection, event?.on?.selection].some(
+    (one) => one?.select === 'role' && one.role === 'serving',
+  );
   const asked = options.systems.filter(
     ({ system }) => isTarget || partsOf(options.topology, system.name) !== undefined,
   );
-  // Counting takes time, and an entry that follows another one at once must not wait.
-  if (asked.length === 0 || (!isTarget && 'afterPreviousMs' in when)) return undefined;
+  // Counting takes time, and an entry that follows another one at once, or an event, must not wait.
+  if (asked.length === 0 || (!isTarget && ('afterPreviousMs' in when || event))) return undefined;
   const all = await allAfterSettled(
     asked.map(async (placed) => {
       // An answer may carry the name of a proxy or a gateway, which does not show the node behind it.

@@ -4,10 +4,11 @@ import { type Path, valueAt } from '../../../core/schema/path.ts';
 import { faultsAndSteps } from '../../../faults/index.ts';
 import type { Assertion } from '../../../history/format/assertion.ts';
 import type { FaultSpec } from '../../../model/scenario/fault.ts';
+import type { Injection } from '../../../model/scenario/schedule.ts';
 import type { Target } from '../../../model/scenario/target.ts';
 import type { Topology } from '../../../model/scenario/topology.ts';
 import type { Workload } from '../../../model/scenario/workload.ts';
-import { checkAgainstTopology, checkTarget } from '../../check-target.ts';
+import { checkAgainstTopology, checkEvent, checkTarget } from '../../check-target.ts';
 import { type Problem, show } from './problem.ts';
 
 /** Reports a workload that no system supports, or whose settings its system refuses. */
@@ -62,9 +63,25 @@ export function targetProblems(
   topology: Topology,
   path: Path,
 ): readonly Problem[] {
-  try {
+  return problemsOf(path, () => {
     checkTarget(target, topology, '');
     if (fault !== undefined) checkAgainstTopology({ fault, target }, topology, '');
+  });
+}
+
+/** Reports an event on machines that do not exist, and the target `event` without one. */
+export const eventProblems = (
+  injection: Injection,
+  topology: Topology,
+  entry: Path,
+): readonly Problem[] =>
+  problemsOf([...entry, ...(injection.event ? ['event', 'on'] : ['target'])], () =>
+    checkEvent(injection, topology, ''),
+  );
+
+function problemsOf(path: Path, check: () => void): readonly Problem[] {
+  try {
+    check();
     return [];
   } catch (error) {
     if (!(error instanceof UsageError)) throw error;

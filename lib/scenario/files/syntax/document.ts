@@ -2,6 +2,7 @@ import { z } from 'zod';
 import { topologies } from '../../../clusters/built-in/index.ts';
 import { duration, parseDuration } from '../../../core/schema/duration.ts';
 import { faults, steps } from '../../../faults/index.ts';
+import { eventFields, hasOneKind } from '../../../model/scenario/node-event.ts';
 import { isUntargeted } from '../../../model/scenario/step.ts';
 import { workloads } from '../../../workloads/index.ts';
 import { assertionSchema } from './assertion.ts';
@@ -45,7 +46,7 @@ export const scheduleEntrySchema = z
     jitterMs: duration
       .optional()
       .describe(
-        "A random delay of up to this much is added, chosen by the seed. Default: 500ms, or 0 with 'after previous'.",
+        "A random delay of up to this much is added, chosen by the seed. Default: 500ms, or 0 with 'after previous' or an event.",
       ),
     tick: z
       .strictObject({
@@ -54,6 +55,28 @@ export const scheduleEntrySchema = z
       })
       .optional()
       .describe('Once the fault is due, it waits for this point in a timer’s period.'),
+    event: z
+      .strictObject({
+        ...eventFields,
+        on: targetSchema
+          .exactOptional()
+          .describe(
+            'The machines and the service on which the event counts. They are chosen when the entry is due. Default: all.',
+          ),
+        withinMs: positive
+          .exactOptional()
+          .describe(
+            'If the event does not come in this time, the fault is skipped and the run cannot pass. Default: 60s.',
+          ),
+        afterMs: duration
+          .exactOptional()
+          .describe('The fault is injected this long after the event. Default: 0.'),
+      })
+      .check(hasOneKind)
+      .optional()
+      .describe(
+        'Once the entry is due, it waits for the next such event. The target `event` is its node.',
+      ),
     fault: namedSchema(
       'fault',
       // An upgrade is judged like a fault, so it may be written as one.

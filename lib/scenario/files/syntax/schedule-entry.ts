@@ -1,5 +1,6 @@
 import type { FaultSpec } from '../../../model/scenario/fault.ts';
 import {
+  type AwaitedEvent,
   afterPrevious,
   afterRecovery,
   at,
@@ -9,16 +10,17 @@ import { isStep, isUntargeted } from '../../../model/scenario/step.ts';
 import type { Target } from '../../../model/scenario/target.ts';
 import { AFTER_PREVIOUS, AFTER_RECOVERY, delayOf, type ScheduleEntry } from './document.ts';
 import type { Named } from './named.ts';
-import { targetEntryOf } from './target.ts';
+import { targetEntryOf, targetOf } from './target.ts';
 
 /** Builds a scheduled fault from its entry in a scenario file. */
 export function injectionOfEntry(
-  entry: Pick<ScheduleEntry, 'at' | 'withinMs' | 'jitterMs' | 'tick' | 'until'>,
+  entry: Pick<ScheduleEntry, 'at' | 'withinMs' | 'jitterMs' | 'tick' | 'event' | 'until'>,
   fault: FaultSpec,
   target: Target,
 ): Injection {
   const { at: when, withinMs, jitterMs, tick, until } = entry;
-  const moment = { tick, until, ...(jitterMs === undefined ? {} : { jitterMs }) };
+  const event = entry.event && eventOf(entry.event);
+  const moment = { tick, event, until, ...(jitterMs === undefined ? {} : { jitterMs }) };
   if (typeof when === 'number') return at(when, fault, target, moment);
   const delayMs = delayOf(when);
   return delayMs === undefined
@@ -26,11 +28,21 @@ export function injectionOfEntry(
     : afterPrevious(fault, target, { ...moment, delayMs });
 }
 
+/** Builds an event from its entry. The schema has checked that it has one kind. */
+export const eventOf = ({ on, ...event }: NonNullable<ScheduleEntry['event']>): AwaitedEvent =>
+  ({ ...event, ...(on && { on: targetOf(on) }) }) as AwaitedEvent;
+
+const eventEntryOf = ({ on, ...event }: AwaitedEvent): ScheduleEntry['event'] => ({
+  ...event,
+  ...(on && { on: targetEntryOf(on) }),
+});
+
 /** Converts a scheduled fault to its entry in a scenario file, omitting defaults. */
 export function scheduleEntryOf(injection: Injection, named: Named): ScheduleEntry {
   const { when, jitterMs, tick, until, fault, target } = injection;
   const time = timeOf(when);
-  const usual = injectionOfEntry({ at: time }, fault, target);
+  const event = injection.event && eventEntryOf(injection.event);
+  const usual = injectionOfEntry({ at: time, event }, fault, target);
   const within = 'recoveredWithinMs' in when ? when.recoveredWithinMs : undefined;
   const usually = 'recoveredWithinMs' in usual.when ? usual.when.recoveredWithinMs : undefined;
   return {
@@ -38,6 +50,7 @@ export function scheduleEntryOf(injection: Injection, named: Named): ScheduleEnt
     ...(within === usually || within === undefined ? {} : { withinMs: within }),
     ...(jitterMs === usual.jitterMs ? {} : { jitterMs }),
     ...(tick && { tick }),
+    ...(event && { event }),
     ...(isStep(fault.kind) ? { step: named } : { fault: named }),
     ...(until && { until }),
     ...(!isUntargeted(fault.kind) && { target: targetEntryOf(target) }),

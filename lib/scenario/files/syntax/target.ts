@@ -4,7 +4,7 @@ import type { Order, Selection, Target } from '../../../model/scenario/target.ts
 import { foundOneOf } from '../problems/problem.ts';
 
 /** Selections that need nothing but their name. */
-const groups = ['all', 'minority', 'majority', 'primaries', 'replicas'] as const;
+const groups = ['all', 'minority', 'majority', 'primaries', 'replicas', 'event'] as const;
 
 const word = z.enum(['one', ...groups]);
 
@@ -25,7 +25,10 @@ export const targetSchema = z.union(
         machine: z.int().min(1).optional().describe('The machine with this number, from 1.'),
         named: z.array(z.string()).min(1).optional().describe('The machines with these names.'),
         some: z.int().min(1).optional().describe('This many machines, chosen by the seed.'),
-        machines: z.enum(groups).optional().describe('A group of machines.'),
+        machines: z
+          .enum(groups)
+          .optional()
+          .describe('A group of machines, or the node of the entry’s event.'),
         of: z.string().optional().describe('The system from which machines and roles are chosen.'),
         service: z
           .string()

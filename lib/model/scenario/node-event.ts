@@ -1,0 +1,120 @@
+import { setFlagsFromString } from 'node:v8';
+import { z } from 'zod';
+import { messageOf } from '../../core/errors/errors.ts';
+import { withoutSecrets } from '../../core/text/secrets.ts';
+import { facts } from '../../history/format/values.ts';
+import type { FaultSpec } from './fault.ts';
+import type { AwaitedEvent, NodeEvent } from './schedule.ts';
+import type { Observation } from './system.ts';
+import { describeTarget } from './target.ts';
+
+/** The default of an event's `withinMs`. */
+export const EVENT_WITHIN_MS = 60_000;
+
+const path = z
+  .string()
+  .regex(/[^/]$/, 'expected the path of a file, such as /data/dump.rdb or wal/*')
+  .exactOptional();
+
+/** The kinds of event, for the schemas of schedules and of the step `wait`. */
+export const eventFields = {
+  log: z
+    .string()
+    .superRefine((source, context) => {
+      const message = whyNotPattern(source);
+      if (message !== undefined) context.addIssue({ code: 'custom', message });
+    })
+    .exactOptional()
+    .describe('A service logs a line that matches this regular expression.'),
+  role: z
+    .enum(['primary', 'replica', 'none'])
+    .exactOptional()
+    .describe('A node reports this role. A node that does not answer has the role none.'),
+  state: facts
+    .refine((state) => Object.keys(state).length > 0, { error: 'expected a key and its value' })
+    .exactOptional()
+    .describe('A node reports all these values in its state.'),
+  written: path.describe(
+    'A service writes to this file. The path may have * and **. A relative path matches in any folder.',
+  ),
+  renamed: path.describe('A service renames a file to this path, which has the same form.'),
+};
+
+const KINDS = Object.keys(eventFields);
+
+const kindsIn = (event: unknown): readonly string[] =>
+  KINDS.filter((kind) => kind in Object(event));
+
+/** Rejects an event of several kinds, or of none. */
+export const hasOneKind = z.refine<object>((event) => kindsIn(event).length === 1, {
+  error: ({ input }) =>
+    `expected one of ${KINDS.join(', ')}, found ${kindsIn(input).join(', ') || 'none'}`,
+});
+
+export const nodeEventSchema = z.strictObject(eventFields).check(hasOneKind);
+
+/** The event for which a valid step `wait` waits, if it is one. */
+export function eventOfWait({ until, event }: FaultSpec['settings']): NodeEvent | undefined {
+  if (until === 'primary' || until === 'replica') return { role: until };
+  return typeof event === 'string' ? (JSON.parse(event) as NodeEvent) : undefined;
+}
+
+/**
+ * Compiles a user's pattern for V8's linear engine. With backtracking, one long line could block
+ * the load and the healing of faults.
+ */
+export function linearPattern(source: string): RegExp {
+  setFlagsFromString('--enable-experimental-regexp-engine');
+  return new RegExp(source, 'l');
+}
+
+function whyNotPattern(source: string): string | undefined {
+  if (source === '') return 'expected a regular expression, found an empty text';
+  try {
+    linearPattern(source);
+    return undefined;
+  } catch (error) {
+    const reason = messageOf(error).split(': ').at(-1);
+    return reason?.includes('linear time')
+      ? 'expected a regular expression that runs in linear time: without backreferences, lookahead, (?i:) and counts above 16'
+      : `expected a regular expression (${reason?.toLowerCase()})`;
+  }
+}
+
+const WILDCARDS: Readonly<Record<string, string>> = { '**/': '(?:.*/)?', '**': '.*', '*': '[^/]*' };
+
+/** The regular expression for the absolute paths that the path of an event matches. */
+export const pathPattern = (glob: string): string =>
+  `${glob.startsWith('/') ? '^' : '/'}${glob.replaceAll(/\*\*\/?|[*.?+^$|\\()[\]{}]/g, (found) => WILDCARDS[found] ?? `\\${found}`)}$`;
+
+/** Whether a poll shows the role or the state of an event. Products report many numbers as text. */
+export function isReported(event: NodeEvent, { role, state }: Observation): boolean {
+  if ('role' in event) return role === event.role;
+  return (
+    'state' in event &&
+    Object.entries(event.state).every(
+      ([key, value]) => key in state && String(state[key]) === String(value),
+    )
+  );
+}
+
+/** Describes an event as a noun, without secrets: `a change to the role primary on galera-1`. */
+export function describeNodeEvent(event: AwaitedEvent): string {
+  const on = event.on === undefined ? '' : ` on ${describeTarget(event.on)}`;
+  return withoutSecrets(`${nounOf(event)}${on}`).text;
+}
+
+function nounOf(event: NodeEvent): string {
+  if ('log' in event) return `a log line that matches /${event.log}/`;
+  if ('written' in event) return `a write to ${event.written}`;
+  if ('renamed' in event) return `a rename to ${event.renamed}`;
+  return `a change to the ${describeReport(event)}`;
+}
+
+/** `role primary` or `state link down`. */
+export const describeReport = (event: Extract<NodeEvent, { role: string } | { state: object }>) =>
+  'role' in event
+    ? `role ${event.role}`
+    : `state ${Object.entries(event.state)
+        .map(([key, value]) => `${key} ${value}`)
+        .join(', ')}`;
