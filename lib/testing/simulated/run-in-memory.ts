@@ -37,6 +37,8 @@ import type { ChaosDriver } from '../../run/phases/driver.ts';
 import { runPhases } from '../../run/phases/run-phases.ts';
 import { headerOf } from '../../scenario/header.ts';
 import { set } from '../../workloads/set.ts';
+import type { DefectName } from './narrow-defects.ts';
+import { RecoveringCluster } from './recovering-cluster.ts';
 import { healthySettings, ToyCluster, type ToySettings } from './toy-cluster.ts';
 import { deployedPlatform, deployedTopology, type ToyDeployment } from './toy-deployment.ts';
 import { toyMachine } from './toy-machine.ts';
@@ -46,6 +48,8 @@ import { virtualClock } from './virtual-clock.ts';
 
 export interface MemoryRunOptions {
   readonly dials?: Partial<ToySettings>;
+  /** Runs the cluster that recovers in stages, with this defect. It has no dials. */
+  readonly defect?: DefectName | 'none';
   /** Runs the toy cluster as a user's deployment, as Compose and Ansible do. */
   readonly deployment?: ToyDeployment;
   readonly setup?: Scenario['setup'];
@@ -83,24 +87,27 @@ const WITH_PLAYBOOKS: PlatformPlan = {
   parts: { has: [...allParts, 'playbook', 'apply'] },
 };
 
+const NODES = ['toy-1', 'toy-2', 'toy-3'];
 const electionLimit = seconds(2);
+const plainAssertions = [
+  rto.any.atMost(electionLimit),
+  rto.all.atMost(electionLimit),
+  rto.redundancy.atMost(seconds(8)),
+  nothingLost,
+  noPhantoms,
+  nothingDiverged,
+  twoPrimaries.never,
+];
 
 /** The whole pipeline, from scenario to verdict, on a toy cluster in virtual time. */
 export async function runInMemory({
   dials = {},
+  defect,
   deployment,
   setup = [],
   workloads = [set({ on: 'toy', readEvery: 99 })],
   schedule = [at(seconds(1), kill({ downFor: seconds(5) }), role('primary'))],
-  expect = [
-    rto.any.atMost(electionLimit),
-    rto.all.atMost(electionLimit),
-    rto.redundancy.atMost(seconds(8)),
-    nothingLost,
-    noPhantoms,
-    nothingDiverged,
-    twoPrimaries.never,
-  ],
+  expect = defect ? [nothingLost] : plainAssertions,
   waivers,
   mayStayUnhealthy,
   seed = 1,
@@ -120,10 +127,8 @@ export async function runInMemory({
   sampler,
 }: MemoryRunOptions = {}): Promise<{ readonly history: History; readonly verdict: Verdict }> {
   const clock = virtualClock();
-  const cluster = new ToyCluster(['toy-1', 'toy-2', 'toy-3'], clock, {
-    ...healthySettings,
-    ...dials,
-  });
+  const recovering = defect && new RecoveringCluster(NODES, clock, { defect, seed });
+  const cluster = recovering ?? new ToyCluster(NODES, clock, { ...healthySettings, ...dials });
   const platform = toyPlatform({
     cluster,
     clock,
@@ -136,7 +141,7 @@ export async function runInMemory({
     ? deployedTopology(toyTopology(cluster), deployment)
     : toyTopology(cluster);
   const systems = topology.systems.map((toy) => ({
-    ...system(toy, clock),
+    ...system(recovering?.systemOf(toy) ?? toy, clock),
     ...(fencing && { fencing }),
   }));
   const planned: Scenario = {

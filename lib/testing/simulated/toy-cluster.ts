@@ -151,6 +151,11 @@ export class ToyCluster {
     this.#die(node, SIGKILLED);
   }
 
+  /** The plain toy has no page cache, so this is a kill. */
+  cutPower(node: ToyNode): void {
+    this.kill(node);
+  }
+
   /** SIGTERM: what was acknowledged is replicated before the process ends. */
   stop(node: ToyNode): void {
     if (node.reportsPrimary) this.#replicateAll(node);

@@ -57,7 +57,7 @@ export function toyMachine({ node, cluster, clock, air, faults }: ToyMachineOpti
     observer: air.observerOf(node.name),
     power: {
       cut: async () => ({
-        ...(await off((one) => cluster.kill(one))()),
+        ...(await off((one) => cluster.cutPower(one))()),
         cacheLoss: nothingCached,
       }),
       shutDown: off((one) => cluster.stop(one)),
