@@ -135,7 +135,7 @@ export { chaos } from './model/scenario/chaos.ts';
 export { after, beside, together } from './model/scenario/combine-topologies.ts';
 export type { Answer, DataModelClient, NodeStatus } from './model/scenario/custom-product.ts';
 export type { Scenario } from './model/scenario/scenario.ts';
-export { afterPrevious, afterRecovery, at } from './model/scenario/schedule.ts';
+export { afterPrevious, afterRecovery, at, withPrevious } from './model/scenario/schedule.ts';
 export type { Operation } from './model/scenario/system.ts';
 export {
   all,

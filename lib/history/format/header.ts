@@ -58,6 +58,10 @@ export const scheduled = z.object({
     .number()
     .optional()
     .describe('Instead of atMs: begin this long after the previous entry has ended.'),
+  withPrevious: z
+    .literal(true)
+    .optional()
+    .describe('afterPreviousMs counts from the beginning of the previous entry.'),
   jitterMs: z.number(),
   tick: z
     .object({ of: z.string(), afterMs: z.number() })

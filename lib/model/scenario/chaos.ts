@@ -49,7 +49,8 @@ const target = z.object({
 const fault = z.object({ kind: z.string() });
 
 const when = z
-  .record(z.string(), duration)
+  .object({ withPrevious: z.literal(true).optional() })
+  .catchall(duration)
   .refine((given) => Object.keys(given).length > 0, { error: 'expected a time' });
 
 /** What a scenario in TypeScript needs. The functions that build its topology, workloads and faults check their own options. */

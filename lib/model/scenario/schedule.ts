@@ -11,8 +11,11 @@ export type When =
    * that takes longer than this, in ms.
    */
   | { readonly recoveredWithinMs: number }
-  /** This many ms after the previous entry has ended. It is skipped if that one failed. */
-  | { readonly afterPreviousMs: number };
+  /**
+   * This many ms after the previous entry has ended, or with `withPrevious` after it has begun. It is skipped if that
+   * one failed. The wait for an event begins with the healing of a previous fault, so that it sees the whole restart.
+   */
+  | { readonly afterPreviousMs: number; readonly withPrevious?: true };
 
 /** A scheduled fault: when it is injected, its kind, and its target. */
 export interface Injection {
@@ -95,6 +98,14 @@ export const afterPrevious = (
   target: Target,
   { delayMs = 0, jitterMs = 0, ...timing }: TimingOptions & { readonly delayMs?: number } = {},
 ): Injection => scheduled({ afterPreviousMs: delayMs }, fault, target, { jitterMs, ...timing });
+
+/** Schedules a fault for when the previous entry begins. With an `event`, it hits the reaction to that entry. */
+export const withPrevious = (
+  fault: FaultSpec,
+  target: Target,
+  { jitterMs = 0, ...timing }: TimingOptions = {},
+): Injection =>
+  scheduled({ afterPreviousMs: 0, withPrevious: true }, fault, target, { jitterMs, ...timing });
 
 const scheduled = (
   when: When,

@@ -42,7 +42,7 @@ export function entrySpans(scenario: Scenario, jitters: readonly number[]): read
   const well = healthyForMs(timingOf(scenario));
   const machines = scenario.topology.machines.length;
   let all = latestOf([]);
-  let previous = all;
+  let previous: EntrySpan = { begin: all, end: all };
   return scenario.schedule.map((injection, index) => {
     const due = afterEvent(beginOf(injection, { all, previous }, well), injection);
     const jitterMs = jitters[index] ?? 0;
@@ -54,7 +54,7 @@ export function entrySpans(scenario: Scenario, jitters: readonly number[]): read
       leastMs: due.leastMs + (jitterMs + lastsFor(injection, shortestMs, machines)),
       mostMs: due.mostMs + (jitterMs + lastsFor(injection, longestMs, machines)),
     };
-    previous = injection.until === 'written' ? begin : end;
+    previous = { begin, end: injection.until === 'written' ? begin : end };
     all = latestOf([all, end]);
     return { begin, end };
   });
@@ -76,16 +76,17 @@ function afterEvent(due: Span, { event }: Injection): Span {
   return { leastMs: due.leastMs + afterMs, mostMs: due.mostMs + withinMs + afterMs };
 }
 
-/** `all` is the end of all earlier entries, and `previous` the end of the last one. */
+/** `all` is the end of all earlier entries, and `previous` is the last one. */
 function beginOf(
   { when }: Injection,
-  { all, previous }: Readonly<Record<'all' | 'previous', Span>>,
+  { all, previous }: { readonly all: Span; readonly previous: EntrySpan },
   well: number,
 ): Span {
   if ('atMs' in when) return { leastMs: when.atMs, mostMs: when.atMs };
   if ('afterPreviousMs' in when) {
     const { afterPreviousMs: delayMs } = when;
-    return { leastMs: previous.leastMs + delayMs, mostMs: previous.mostMs + delayMs };
+    const from = when.withPrevious ? previous.begin : previous.end;
+    return { leastMs: from.leastMs + delayMs, mostMs: from.mostMs + delayMs };
   }
   return {
     leastMs: all.leastMs + Math.min(well, when.recoveredWithinMs),

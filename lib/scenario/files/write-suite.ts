@@ -7,6 +7,7 @@ import {
   delayOf,
   type ScenarioDocument,
   type ScheduleEntry,
+  WITH_PREVIOUS,
   type WrittenDocument,
 } from './syntax/document.ts';
 import type { Named } from './syntax/named.ts';
@@ -90,6 +91,7 @@ function faultCode(
     targetCode(targetOf(injection.target ?? 'all'), use),
     ...options,
   ];
+  if (at === WITH_PREVIOUS) return `${use('withPrevious')}(${faultAndTarget.join(', ')})`;
   if (delayMs !== undefined) return `${use('afterPrevious')}(${faultAndTarget.join(', ')})`;
   return at === AFTER_RECOVERY
     ? `${use('afterRecovery')}(${faultAndTarget.join(', ')})`

@@ -3,7 +3,12 @@ import { kill } from '../../faults/process/kill.ts';
 import { wait } from '../../faults/steps/wait.ts';
 import { nothingLost, rto } from '../../judge/measures/assertions.ts';
 import { codesOf } from '../../judge/verdict/testing/codes.ts';
-import { type AwaitedEvent, afterPrevious, at } from '../../model/scenario/schedule.ts';
+import {
+  type AwaitedEvent,
+  afterPrevious,
+  at,
+  withPrevious,
+} from '../../model/scenario/schedule.ts';
 import { all, eventNode, machine, role, service } from '../../model/scenario/target.ts';
 import { runNotes } from '../../report/facts/faults.ts';
 import { type MemoryRunOptions, runInMemory } from './run-in-memory.ts';
@@ -34,6 +39,32 @@ test('a fault hits the node of a log line, and the history has the delay and no 
   const what = 'voting in term 7, password=***';
   expect(since).toEqual({ ms: 25, resolutionMs: 1, machine: 'toy-2', what });
   expect(runNotes(history).join()).toMatch(/fault 2 came 25.* after its event on toy-2: voting/);
+});
+
+test('with previous, a fault hits the reaction to the entry above it', async () => {
+  const event = { log: '^lost' };
+  const schedule = [first, withPrevious(kill({ downFor: 1_000 }), eventNode(), { event })];
+  const { machines, afterFirstMs } = await second(event, eventNode(), { schedule });
+  expect([machines, afterFirstMs]).toEqual([['toy-2'], 200]);
+});
+
+test('after previous, a fault hits the first line of a restart, and both faults are proven', async () => {
+  const event = { log: '.', on: machine(1) };
+  const schedule = [
+    at(1_000, kill({ downFor: 2_000 }), machine(1)),
+    afterPrevious(kill({ downFor: 4_000 }), eventNode(), { event }),
+  ];
+  const { history, verdict } = await runInMemory({
+    defect: 'none',
+    schedule,
+    expect: [nothingLost],
+  });
+  const startedAt = Number(history.events.of('healed')[0]?.orderedAt);
+  const line = history.events
+    .of('log')
+    .find(({ t, machine }) => t >= startedAt && machine === 'toy-1');
+  expect(history.events.of('injected')[1]?.sinceEvent?.what).toBe(line?.line);
+  expect(verdict.kind).toBe('pass');
 });
 
 test('another target than the node of the event is hit at the same time', async () => {

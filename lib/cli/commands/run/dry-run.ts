@@ -178,11 +178,12 @@ const afterTick = ({ tick }: FaultPlan['entry']): string =>
   tick === undefined ? '' : `, and then ${formatMs(tick.afterMs)} after a tick of ${tick.of}`;
 
 function time(
-  { atMs, afterPreviousMs, recoveredWithinMs = 0 }: FaultPlan['entry'],
+  { atMs, afterPreviousMs, withPrevious, recoveredWithinMs = 0 }: FaultPlan['entry'],
   jitterMs: number,
 ): string {
   if (afterPreviousMs !== undefined) {
     const delayMs = afterPreviousMs + jitterMs;
+    if (withPrevious) return 'when the previous entry begins';
     return `${delayMs === 0 ? '' : `${formatMs(delayMs)} `}after the previous entry`;
   }
   return atMs === undefined

@@ -63,6 +63,10 @@ export interface InjectAndHealOptions {
   readonly writeData?: FaultContext['writeData'];
   /** Whether the write step for which this fault lasts has ended. */
   readonly isWritten?: (() => boolean) | undefined;
+  /** Called before a fault that hit all its machines at once is healed. */
+  readonly onHealing?: ((index: number, machines: readonly string[]) => void) | undefined;
+  /** Waits until the faults that are being healed on these machines are proven to be over. */
+  readonly untilHealed?: ((machines: readonly string[]) => Promise<unknown>) | undefined;
   readonly isIdle?: StartupOptions['isIdle'];
   /**
    * Whether an operator's step follows this fault. A service may need that step before it listens.
@@ -205,6 +209,7 @@ export async function injectAndHeal(
     else await untilHealDue(dueAt - clock.now(), options);
   }
   const orderedAt = timeline.now();
+  if (step === undefined) options.onHealing?.(index, chosen);
   await heal();
   const healedAt = timeline.now();
   progress(`${name} is healed: ${done}`);

@@ -38,7 +38,10 @@ export async function injectDue(
   const seen = event && (await awaitEvent(event, { target, index }, { ...stage, serving }));
   if (event !== undefined && seen === undefined) return;
   const options = { ...stage, serving, seen };
-  await injectInOrder(checked, index, resolveTargetNow(target, options), options);
+  const steps = resolveTargetNow(target, options);
+  // A node may log its first line before Blackstart has proven that it was started.
+  if (seen !== undefined) await stage.untilHealed?.(steps.flat());
+  await injectInOrder(checked, index, steps, options);
 }
 
 /** Runs one scheduled fault, from its first injection to the proof that its last step is healed. */

@@ -8,6 +8,7 @@ import { entryName } from '../../../model/scenario/step.ts';
 import type { ChaosDriver, Stage } from '../driver.ts';
 import { awaitHealthy, type Health, type HealthWaitOptions, healthyForMs } from '../health.ts';
 import { type CheckedFault, checkSchedule } from './check-schedule.ts';
+import type { InjectAndHealOptions } from './inject-and-heal.ts';
 import { injectDue } from './inject-in-order.ts';
 import { jittersOf } from './plan-faults.ts';
 
@@ -45,10 +46,10 @@ async function runSchedule(
    */
   const hasLetGo = (index: number): Promise<void> | undefined =>
     entries[index]?.until === 'written'
-      ? Promise.race([injections[index], conditions.inEffect(index)])
+      ? Promise.race([injections[index], conditions.reached(index, 'in effect')])
       : injections[index];
   for (const [index, checked] of schedule.entries()) {
-    const { when, target } = checked.injection;
+    const { when, event, target } = checked.injection;
     const earlier = [...injections];
     const waitWithJitter = async (plannedMs: number): Promise<void> => {
       const ms = plannedMs + (jitters[index] ?? 0);
@@ -61,7 +62,11 @@ async function runSchedule(
         if (!(await conditions.isRecovered(index, when.recoveredWithinMs))) return;
         await waitWithJitter(0);
       } else if ('afterPreviousMs' in when) {
-        await hasLetGo(index - 1);
+        const early = when.withPrevious ? 'begun' : event && 'healing';
+        await Promise.race([
+          hasLetGo(index - 1),
+          ...(early ? [conditions.reached(index - 1, early)] : []),
+        ]);
         if (!conditions.hasPreviousSucceeded(index)) return;
         await waitWithJitter(when.afterPreviousMs);
       } else {
@@ -71,8 +76,15 @@ async function runSchedule(
         if (awaitedWrite(entries, other) === index) await hasLetGo(other);
       const isWritten = (): boolean => ended.has(awaitedWrite(entries, index));
       const hasRunbook = target.order.order !== 'rolling' && isRunbookStep(entries[index + 1]);
-      const { recorder } = conditions;
-      await injectDue(checked, index, { ...stage, isWritten, hasRunbook, recorder, signal });
+      const { recorder, onHealing } = conditions;
+      const untilHealed = (machines: readonly string[]): Promise<unknown> =>
+        Promise.all(
+          conditions
+            .healingOn(machines)
+            .map((other) => Promise.race([injections[other], conditions.reached(other, 'healed')])),
+        );
+      const hooks = { isWritten, onHealing, untilHealed };
+      await injectDue(checked, index, { ...stage, ...hooks, hasRunbook, recorder, signal });
     };
     injections.push(
       injectWhenDue()
@@ -98,13 +110,19 @@ const isRunbookStep = (entry: Injection | undefined): boolean =>
   (['stop-service', 'start-service'].includes(entry.fault.kind) ||
     entry.fault.settings['offline'] === true);
 
+/** Only a fault that hits all its targets at once reaches `healing`. */
+type Milestone = 'begun' | 'in effect' | 'healing' | 'healed';
+
 /** Decides whether an entry that depends on earlier ones may start, and records why it may not. */
 interface StartConditions {
   /** Entries record their events here, which shows whether they succeeded. */
   readonly recorder: Recorder;
   isRecovered(index: number, withinMs: number): Promise<boolean>;
   hasPreviousSucceeded(index: number): boolean;
-  inEffect(index: number): Promise<void> | undefined;
+  reached(index: number, milestone: Milestone): Promise<void>;
+  readonly onHealing: NonNullable<InjectAndHealOptions['onHealing']>;
+  /** The positions of the entries whose healing on one of these machines has begun. */
+  healingOn(machines: readonly string[]): readonly number[];
   /**
    * If the last entry is `apply`: how long the run has already waited for recovery without success.
    * It does not wait that long again.
@@ -120,17 +138,30 @@ function startConditions(
   const { recorder, timeline, progress } = stage;
   /** For each entry that failed or was skipped: the position of the first one in its chain. */
   const stoppedBy = new Map<number, number>();
-  const proven = schedule.map(() => Promise.withResolvers<void>());
+  const milestones = new Map<string, PromiseWithResolvers<void>>();
+  const milestone = (index: number, which: Milestone): PromiseWithResolvers<void> =>
+    milestones.getOrInsertComputed(`${index} ${which}`, () => Promise.withResolvers());
+  const healing = new Map<number, readonly string[]>();
   let failedRecovery: Health | undefined;
   let waitedMs = 0;
   return {
     waitedMs: () => waitedMs,
-    inEffect: (index) => proven[index]?.promise,
+    reached: (index, which) => milestone(index, which).promise,
+    onHealing: (index, machines) => {
+      healing.set(index, machines);
+      milestone(index, 'healing').resolve();
+    },
+    healingOn: (machines) =>
+      [...healing].flatMap(([index, own]) =>
+        own.some((name) => machines.includes(name)) ? index : [],
+      ),
     recorder: {
       record: (event) => {
         recorder.record(event);
         if (event.type === 'injected') waitedMs = 0;
-        if (event.type === 'injected') proven[event.index]?.resolve();
+        if (event.type === 'injection') milestone(event.index, 'begun').resolve();
+        if (event.type === 'injected') milestone(event.index, 'in effect').resolve();
+        if (event.type === 'healed') milestone(event.index, 'healed').resolve();
         if (event.type === 'healed' && anyFailed(event.results))
           stoppedBy.set(event.index, event.index);
         if (event.type === 'steadiness' && event.missedEvent && event.index !== undefined)

@@ -14,6 +14,8 @@ export const AFTER_RECOVERY = 'after recovery';
 
 export const AFTER_PREVIOUS = 'after previous';
 
+export const WITH_PREVIOUS = 'with previous';
+
 const DELAYED = /^(?:((?:\d+(?:\.\d+)? ?(?:ms|s|min|m|h) ?)+) )?after previous$/;
 
 /** The delay of `after previous` or `5s after previous`, in ms. Undefined for any other `at`. */
@@ -32,11 +34,18 @@ const positive = duration.refine((ms) => ms > 0, { error: 'expected more than 0'
 export const scheduleEntrySchema = z
   .strictObject({
     at: z
-      .union([z.literal(AFTER_RECOVERY), duration, z.string().regex(DELAYED, { abort: true })], {
-        error: `expected a duration such as '10s', '${AFTER_RECOVERY}' or '${AFTER_PREVIOUS}'`,
-      })
+      .union(
+        [
+          z.literal([AFTER_RECOVERY, WITH_PREVIOUS]),
+          duration,
+          z.string().regex(DELAYED, { abort: true }),
+        ],
+        {
+          error: `expected a duration such as '10s', '${AFTER_RECOVERY}', '${WITH_PREVIOUS}' or '${AFTER_PREVIOUS}'`,
+        },
+      )
       .describe(
-        "When it begins: a time after the start of the chaos phase; 'after recovery', which waits until all earlier faults are healed and the cluster is healthy; or 'after previous' or '5s after previous', which wait until the entry before it has ended.",
+        "When it begins: a time after the start of the chaos phase; 'after recovery', which waits until all earlier faults are healed and the cluster is healthy; 'with previous', which waits until the entry before it begins; or 'after previous' or '5s after previous', which wait until the entry before it has ended.",
       ),
     withinMs: positive
       .optional()
@@ -46,7 +55,7 @@ export const scheduleEntrySchema = z
     jitterMs: duration
       .optional()
       .describe(
-        "A random delay of up to this much is added, chosen by the seed. Default: 500ms, or 0 with 'after previous' or an event.",
+        'A random delay of up to this much is added, chosen by the seed. Default: 500ms, or 0 for an entry that waits for the previous one or for an event.',
       ),
     tick: z
       .strictObject({

@@ -5,10 +5,17 @@ import {
   afterRecovery,
   at,
   type Injection,
+  withPrevious,
 } from '../../../model/scenario/schedule.ts';
 import { isStep, isUntargeted } from '../../../model/scenario/step.ts';
 import type { Target } from '../../../model/scenario/target.ts';
-import { AFTER_PREVIOUS, AFTER_RECOVERY, delayOf, type ScheduleEntry } from './document.ts';
+import {
+  AFTER_PREVIOUS,
+  AFTER_RECOVERY,
+  delayOf,
+  type ScheduleEntry,
+  WITH_PREVIOUS,
+} from './document.ts';
 import type { Named } from './named.ts';
 import { targetEntryOf, targetOf } from './target.ts';
 
@@ -22,6 +29,7 @@ export function injectionOfEntry(
   const event = entry.event && eventOf(entry.event);
   const moment = { tick, event, until, ...(jitterMs === undefined ? {} : { jitterMs }) };
   if (typeof when === 'number') return at(when, fault, target, moment);
+  if (when === WITH_PREVIOUS) return withPrevious(fault, target, moment);
   const delayMs = delayOf(when);
   return delayMs === undefined
     ? afterRecovery(fault, target, { ...moment, ...(withinMs === undefined ? {} : { withinMs }) })
@@ -60,6 +68,7 @@ export function scheduleEntryOf(injection: Injection, named: Named): ScheduleEnt
 function timeOf(when: Injection['when']): ScheduleEntry['at'] {
   if ('atMs' in when) return when.atMs;
   if ('recoveredWithinMs' in when) return AFTER_RECOVERY;
+  if (when.withPrevious) return WITH_PREVIOUS;
   const { afterPreviousMs: ms } = when;
   if (ms === 0) return AFTER_PREVIOUS;
   return `${ms % 1_000 === 0 ? `${ms / 1_000}s` : `${ms}ms`} ${AFTER_PREVIOUS}`;
