@@ -1,5 +1,12 @@
 import { z } from 'zod';
-import { log, observation, redundancy, steadiness, virtualIps } from './format/cluster-events.ts';
+import {
+  file,
+  log,
+  observation,
+  redundancy,
+  steadiness,
+  virtualIps,
+} from './format/cluster-events.ts';
 import { dataCheck, filled } from './format/data-events.ts';
 import { fence, healed, injected, injection, ordered } from './format/fault-events.ts';
 import { type Header, headerSchema } from './format/header.ts';
@@ -22,6 +29,7 @@ export const eventSchema = z.discriminatedUnion('type', [
   redundancy,
   steadiness,
   log,
+  file,
   harness,
   finalRead,
   filled,

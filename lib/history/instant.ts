@@ -19,6 +19,13 @@ export const between = (from: number, to: number): Instant => ({
   uncertaintyMs: (to - from) / 2,
 });
 
+/** Something that another process has stamped with the wall time, at most `lateMs` after it happened. */
+export function atWallTime(wallMs: number, clock: Clock, lateMs = 0): Instant {
+  const at = clock.now() - Math.max(0, clock.wallTime() - wallMs);
+  // The wall time here has whole milliseconds.
+  return between(at - lateMs - 1, at + 1);
+}
+
 /** Combines related instants into the earliest one, with an uncertainty that covers them all. */
 export function firstInstant(instants: readonly Instant[]): Instant {
   const from = Math.min(...instants.map(({ at, uncertaintyMs }) => at - uncertaintyMs));

@@ -84,7 +84,10 @@ const processDiedError = (by: string, output: string): HarnessError =>
 
 /** What `recordInChild` sends to the child process. */
 export interface RecordRequest
-  extends Pick<RunOptions, 'suites' | 'config' | 'profile' | 'versions' | 'seed' | 'reports'> {
+  extends Pick<
+    RunOptions,
+    'suites' | 'config' | 'profile' | 'versions' | 'seed' | 'reports' | 'recordsRenames'
+  > {
   /** A scenario's name or file path. */
   readonly scenario: string;
 }
@@ -105,6 +108,7 @@ export function recordInChild(
     profile,
     versions,
     seed,
+    recordsRenames,
     reports = 'reports',
     env = process.env,
     signal,
@@ -118,6 +122,7 @@ export function recordInChild(
     profile,
     versions,
     seed,
+    recordsRenames,
     reports,
   };
   return inOwnProcess<RecordUpdate, RecordedRun>(request, {

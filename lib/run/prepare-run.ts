@@ -10,6 +10,7 @@ import { faultsAndSteps } from '../faults/index.ts';
 import type { Capability } from '../model/cluster/capability.ts';
 import type { Scenario } from '../model/scenario/scenario.ts';
 import type { Topology } from '../model/scenario/topology.ts';
+import { platformPlanOf } from '../model/scenario/topology.ts';
 import type { Environment } from '../platforms/docker/api/endpoint.ts';
 import { removeAbandonedRuns } from '../platforms/docker/cleanup/leftovers.ts';
 import { type DiskStoreMedium, diskStoreMedium } from '../platforms/docker/disks/store.ts';
@@ -64,6 +65,8 @@ export interface PrepareOptions {
    * skips the run.
    */
   readonly offer?: ReadonlySet<Capability> | undefined;
+  /** Records the renames in the services' data as `file` events, if the platform has disks. */
+  readonly recordsRenames?: boolean | undefined;
   /** Resumes a failed provisioning from its saved disks, if there are any. */
   readonly continues?: true | undefined;
   /** For a gate's candidate: see `PlatformDriver.release`. */
@@ -71,7 +74,8 @@ export interface PrepareOptions {
 }
 
 /** A run that is ready to start. Nothing has been started or recorded yet. */
-export interface PreparedRun extends Pick<PrepareOptions, 'profile' | 'versions' | 'continues'> {
+export interface PreparedRun
+  extends Pick<PrepareOptions, 'profile' | 'versions' | 'continues' | 'recordsRenames'> {
   readonly config: Configs;
   /** The scenario as it was requested. */
   readonly wanted: Scenario;
@@ -104,6 +108,7 @@ export async function prepareRun(
     confirm,
     signal,
     offer,
+    recordsRenames,
     continues,
     releasedOver,
   }: PrepareOptions = {},
@@ -117,6 +122,8 @@ export async function prepareRun(
   checkDiskFaults(scenario);
   awaitedTimers(scenario);
   const needs = new Set([...(offer ?? []), ...capabilitiesFor(scenario, faultsAndSteps)]);
+  if (recordsRenames && platformPlanOf(scenario.topology).parts.has.includes('disk'))
+    needs.add('disks');
   const medium = diskStoreMedium(env);
   const surroundings = { env, progress, confirm, signal };
   const docker = await prepareHost(scenario, wantsDisks(needs) ? medium : 'disk', surroundings);
@@ -143,6 +150,7 @@ export async function prepareRun(
     profile,
     versions,
     continues,
+    recordsRenames,
     ready,
     medium,
     needs,

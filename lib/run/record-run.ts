@@ -178,7 +178,7 @@ interface Execution extends RecordOptions, Omit<StartingRun, 'lacking'> {
 }
 
 async function execute(
-  { scenario, platform, needs, offered, skipped, medium }: PreparedRun,
+  { scenario, platform, needs, offered, skipped, medium, recordsRenames }: PreparedRun,
   {
     run,
     folder,
@@ -211,6 +211,7 @@ async function execute(
     progress,
     signal,
     idle,
+    recordsRenames,
     probes: probesFor(scenario),
     platform: { ...opened, failed: AbortSignal.any([opened.failed ?? [], failed].flat()) },
     needs: new Set([...needs].filter((need) => !lacking.has(need))),

@@ -145,3 +145,11 @@ export const log = z.object({
     .optional()
     .describe("What Blackstart did in an operator's place, if this line reports that."),
 });
+
+export const file = z.object({
+  t: time,
+  type: z.literal('file'),
+  machine,
+  change: z.literal('renamed'),
+  path: z.string().describe('The new path, as the service sees it. Only a search records renames.'),
+});

@@ -4,7 +4,8 @@ import { messageOf } from '../../core/errors/errors.ts';
 import { withoutSecrets } from '../../core/text/secrets.ts';
 import { facts } from '../../history/format/values.ts';
 import type { FaultSpec } from './fault.ts';
-import type { AwaitedEvent, NodeEvent } from './schedule.ts';
+import type { Scenario } from './scenario.ts';
+import type { AwaitedEvent, Injection, NodeEvent } from './schedule.ts';
 import type { Observation } from './system.ts';
 import { describeTarget } from './target.ts';
 
@@ -58,6 +59,24 @@ export function eventOfWait({ until, event }: FaultSpec['settings']): NodeEvent 
   if (until === 'primary' || until === 'replica') return { role: until };
   return typeof event === 'string' ? (JSON.parse(event) as NodeEvent) : undefined;
 }
+
+/** The events for which an entry waits: before it begins, and as the step `wait`. */
+export const eventsOf = ({
+  event,
+  fault,
+}: Pick<Injection, 'event' | 'fault'>): readonly AwaitedEvent[] =>
+  [event, fault.kind === 'wait' ? eventOfWait(fault.settings) : undefined].filter(
+    (one) => one !== undefined,
+  );
+
+export const isOfFile = (event: NodeEvent): boolean => 'written' in event || 'renamed' in event;
+
+/** The events of files for which a scenario waits. */
+export const fileEventsIn = ({
+  setup = [],
+  schedule,
+}: Pick<Scenario, 'setup' | 'schedule'>): readonly NodeEvent[] =>
+  [...setup.map(({ step }) => ({ fault: step })), ...schedule].flatMap(eventsOf).filter(isOfFile);
 
 /**
  * Compiles a user's pattern for V8's linear engine. With backtracking, one long line could block

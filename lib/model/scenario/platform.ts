@@ -33,6 +33,12 @@ export interface FileChange {
   readonly happened?: Instant | undefined;
 }
 
+/** The changes that a platform must report: all renames, and at least the writes to these paths. */
+export interface WatchedFiles {
+  readonly written: readonly string[];
+  readonly onFile: (change: FileChange) => void;
+}
+
 /** A service has just been started, after an exit. */
 export interface SeenRestart extends Omit<Restart, 'exitedMs' | 'startedMs'> {
   /** A clock time. */
@@ -47,6 +53,8 @@ export interface ProvisionOptions {
   readonly needs: ReadonlySet<Capability>;
   /** Called for every line that any service writes. */
   readonly onLog: (line: LogLine) => void;
+  /** Set if the run needs the changes of files. Only those on the machines' disks are seen. */
+  readonly files?: WatchedFiles | undefined;
   /** Called for every restart in a user's deployment, whatever has caused it. */
   readonly onRestart?: ((restart: SeenRestart) => void) | undefined;
 }

@@ -16,7 +16,7 @@ import { listenersIn } from '../../model/cluster/listening-sockets.ts';
 import type { Machine } from '../../model/cluster/machine.ts';
 import type { NetworkObserver } from '../../model/cluster/network.ts';
 import type { LogLine } from '../../model/scenario/platform.ts';
-import { type Following, followLogs } from '../docker/api/output.ts';
+import { type Following, followLogs, type OnLine } from '../docker/api/output.ts';
 import { readIfThere } from '../docker/host/read-if-there.ts';
 import { cgroupPaths, hasProcess, type Watched } from '../docker/machines/kernel-view.ts';
 import { userService } from '../docker/machines/user-service.ts';
@@ -62,8 +62,8 @@ export function attachedMachine(options: AttachedMachineOptions): BorrowedMachin
     let pid = 0;
     let port: number | undefined;
     const isOwner = index === 0 && network !== undefined;
-    const logs = followAcrossRestarts(docker, own, (line) =>
-      onLog({ machine: name, service: own.name, line }),
+    const logs = followAcrossRestarts(docker, own, (line, happened) =>
+      onLog({ machine: name, service: own.name, line, happened }),
     );
     return userService({
       docker,
@@ -189,7 +189,7 @@ export function clientPort(
 function followAcrossRestarts(
   docker: Docker,
   found: AttachedService,
-  onLine: (line: string) => void,
+  onLine: OnLine,
 ): { readonly seen: (info: Docker.ContainerInspectInfo) => void } {
   const container = docker.getContainer(found.container);
   let following: Promise<Following | undefined> | undefined;

@@ -13,7 +13,7 @@ import { imageOfVersion, versionIn } from '../../model/cluster/versions.ts';
 import type { LogLine } from '../../model/scenario/platform.ts';
 import { serviceStateOf } from '../docker/api/container-state.ts';
 import { imageSwitch } from '../docker/api/image-switch.ts';
-import { type Following, followLogs } from '../docker/api/output.ts';
+import { type Following, followLogs, type OnLine } from '../docker/api/output.ts';
 import { unlessAlready, unlessEnded } from '../docker/api/refusals.ts';
 import { runUserCommand, runWithoutFiles } from '../docker/api/user-command.ts';
 import type { PoweredDisk } from '../docker/disks/disk.ts';
@@ -141,10 +141,10 @@ export function dockerService(options: DockerServiceOptions): DockerService {
     } else {
       await container.start().then(forgetLines, unlessAlready);
     }
-    const onLine = (line: string) => {
+    const onLine: OnLine = (line, happened) => {
       lines.push(line);
       if (lines.length > LAST_LINES) lines.shift();
-      onLog({ machine: self.name, service: plan.name, line });
+      onLog({ machine: self.name, service: plan.name, line, happened });
     };
     logs = await followLogs({ docker, container, since, onLine });
   };

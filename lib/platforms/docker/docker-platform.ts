@@ -9,6 +9,7 @@ import { thisProcess } from './api/owner.ts';
 import { removeRun } from './cleanup/leftovers.ts';
 import { assertDataFolders } from './disks/data-folders.ts';
 import { type DiskStore, startDiskStore } from './disks/store.ts';
+import { fileWatch } from './disks/watch-files.ts';
 import type { OpenOptions } from './driver.ts';
 import { type DiskWatch, watchHostDisk } from './host/disk-latency.ts';
 import { monitorDocker } from './host/monitor.ts';
@@ -131,6 +132,7 @@ async function build(
   const { length } = topology.machines;
   progress(`creating ${plural(length, 'machine')}`);
   const disks = needs.has('faulty-disks') ? 'faulty' : 'plain';
+  const files = provisioning.files && fileWatch(docker, provisioning.files);
   const diskStore = wantsDisks(needs)
     ? startDiskStore({
         docker,
@@ -140,6 +142,7 @@ async function build(
         medium,
         disks,
         topology,
+        fileWatch: files,
         onFull: (error) => options.failure.abort(error),
       }).then((started) => cleanUp.use(started))
     : undefined;
@@ -154,7 +157,10 @@ async function build(
     subnet: options.subnet,
     isHostBusy: options.isHostBusy,
     degrader: needs.has('link-quality') ? (options.degrader ?? 'wire') : 'none',
-    onContainer: (id, name) => options.containers.set(id, name),
+    onContainer: (id, name) => {
+      options.containers.set(id, name);
+      files?.onContainer(id, name);
+    },
   };
   const [built, store] = await allAfterSettled([
     options.buildCluster(building, cleanUp),

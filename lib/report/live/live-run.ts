@@ -92,6 +92,7 @@ export function liveRun({ seed, topology, workloads, schedule }: Header): LiveRu
         else if (event.stage === 'begins') stopped.delete(event.workload);
         break;
       case 'log':
+      case 'file':
       case 'virtual-ips':
       case 'final-read':
       case 'filled':

@@ -49,6 +49,8 @@ export function describeEvent(
       return `${event.index === undefined ? '' : `before fault ${event.index + 1}: `}${event.steady ? 'steady' : 'not steady'}: ${event.detail}`;
     case 'log':
       return `${event.machine}/${event.service}: ${event.line}`;
+    case 'file':
+      return `${event.machine}: a file is renamed to ${event.path}`;
     case 'harness':
       return `harness: operations started up to ${formatMs(event.latenessMaxMs)} late, event-loop delay ${formatMs(event.loopDelayMaxMs)}`;
     case 'final-read':

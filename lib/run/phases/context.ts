@@ -7,7 +7,7 @@ import type { Capability } from '../../model/cluster/capability.ts';
 import type { SystemTimer } from '../../model/product/periodic-timer.ts';
 import type { RecoveryPath } from '../../model/product/recovery.ts';
 import type { AnyFault } from '../../model/scenario/fault.ts';
-import type { Platform, ProvisionOptions } from '../../model/scenario/platform.ts';
+import type { Platform, ProvisionOptions, WatchedFiles } from '../../model/scenario/platform.ts';
 import type { Scenario, Timing } from '../../model/scenario/scenario.ts';
 import type { Workload } from '../../model/scenario/workload.ts';
 import type { ChaosDriver } from './driver.ts';
@@ -41,6 +41,8 @@ export interface RunPhasesOptions {
   readonly askSettings?: AskSettings | undefined;
   /** The recovery paths of the topology's products. Log lines that end their phases are marked. */
   readonly paths?: readonly RecoveryPath[] | undefined;
+  /** Records the renames in the services' data. The machines must have disks. */
+  readonly recordsRenames?: boolean | undefined;
   /** The timers that scheduled faults wait for. */
   readonly timers?: readonly SystemTimer[] | undefined;
 }
@@ -56,6 +58,7 @@ export interface RunContext extends RunPhasesOptions {
   readonly clock: Clock;
   readonly timeline: Timeline;
   readonly driver: ChaosDriver;
+  readonly onFile?: WatchedFiles['onFile'] | undefined;
   readonly onRestart?: ProvisionOptions['onRestart'];
 }
 

@@ -5,7 +5,8 @@ import { assertNoneExited } from '../../model/cluster/service-startup.ts';
 import { phaseMarkersIn } from '../../model/product/recovery.ts';
 import { type EventWatcher, eventWatcher } from '../../model/scenario/event-watcher.ts';
 import type { Fencing } from '../../model/scenario/fencing.ts';
-import type { Cluster, LogLine } from '../../model/scenario/platform.ts';
+import { fileEventsIn } from '../../model/scenario/node-event.ts';
+import type { Cluster, LogLine, WatchedFiles } from '../../model/scenario/platform.ts';
 import { systemInRun } from '../../model/scenario/system.ts';
 import { platformPlanOf } from '../../model/scenario/topology.ts';
 import { capabilitiesFor } from './chaos/check-schedule.ts';
@@ -43,8 +44,9 @@ export async function provision(
     const signs = phaseMarkersIn(log.line, paths);
     recorder.record({ t: timeline.now(), type: 'log', ...log, ...(signs.length > 0 && { signs }) });
   };
+  const files = watchedFiles(context, events);
   const created = cleanUp.use(
-    await platform.provision(topology, { run, progress, signal, onLog, onRestart, needs }),
+    await platform.provision(topology, { run, progress, signal, onLog, onRestart, needs, files }),
   );
   const fencing = cleanUp.use(
     topology.systems
@@ -70,6 +72,21 @@ export async function provision(
     isUsersDeployment: platformPlanOf(topology).startsServices === true,
     stopRecordingLogs: () => {
       recordsLogs = false;
+    },
+  };
+}
+
+function watchedFiles(
+  { scenario, onFile }: RunContext,
+  events: EventWatcher,
+): WatchedFiles | undefined {
+  const awaited = fileEventsIn(scenario);
+  if (awaited.length === 0 && onFile === undefined) return undefined;
+  return {
+    written: awaited.flatMap((event) => ('written' in event ? event.written : [])),
+    onFile: (change) => {
+      events.onFile(change);
+      onFile?.(change);
     },
   };
 }

@@ -10,6 +10,7 @@ import { chaos } from './chaos.ts';
 import { enterPhase, type RunContext, type RunPhasesOptions } from './context.ts';
 import { type FinalResults, final } from './final.ts';
 import { type FormedCluster, form } from './form.ts';
+import { withRenames } from './record-renames.ts';
 import { settle } from './settle.ts';
 import { steady } from './steady.ts';
 import { withProduct } from './unreadable.ts';
@@ -19,9 +20,11 @@ import { withProduct } from './unreadable.ts';
  * everything, records the end, and rejects with the error or the signal's reason.
  */
 export async function runPhases(scenario: Scenario, options: RunPhasesOptions): Promise<void> {
-  const { platform, recorder, faults } = options;
+  const { platform, faults } = options;
   const { clock } = platform;
   const timeline = startTimeline(clock);
+  const renames = options.recordsRenames ? withRenames(options.recorder, timeline) : undefined;
+  const recorder = renames ?? options.recorder;
   platform.vitals();
   const seen: { restarts?: Restart[] } = {};
   const onRestart = ({ exitedAt, ...restart }: SeenRestart): void => {
@@ -38,7 +41,9 @@ export async function runPhases(scenario: Scenario, options: RunPhasesOptions): 
       clock,
       timeline,
       driver,
+      recorder,
       onRestart,
+      onFile: renames?.onFile,
       signal: AbortSignal.any([options.signal ?? [], platform.failed ?? []].flat()),
     });
     platform.failed?.throwIfAborted();

@@ -81,6 +81,34 @@ test('a role counts when a node takes it, and the resolution covers the time bet
   );
 });
 
+test.each<[AwaitedEvent, string]>([
+  [{ renamed: '/data/state' }, '/data/state'],
+  [{ renamed: 'st*' }, '/data/state'],
+  [{ written: '/**/*.tmp' }, '/data/state.tmp'],
+])('the event %j of a restarting node is a change of %s', async (event, path) => {
+  const { verdict, machines, afterFirstMs, since } = await second(event);
+  expect([verdict.kind, machines, afterFirstMs]).toEqual(['pass', ['toy-1'], 5_040]);
+  expect(since?.what).toBe(path);
+});
+
+test.each<AwaitedEvent>([
+  { written: 'state' },
+  { renamed: '/*' },
+  { renamed: 'tate' },
+  { renamed: 's.ate' },
+])('the rename to /data/state is not the event %j', async (event) => {
+  expect(codesOf((await second({ ...event, withinMs: 7_000 })).verdict)).toBe('unknown no-event');
+});
+
+test('a run records renames only on request, and not those of the forming', async () => {
+  const filesOf = async (recordsRenames: boolean) =>
+    (await runInMemory({ recordsRenames })).history.events.of('file');
+  expect(await filesOf(true)).toMatchObject([
+    { machine: 'toy-1', change: 'renamed', path: '/data/state' },
+  ]);
+  expect(await filesOf(false)).toEqual([]);
+});
+
 const withPhase: MemoryRunOptions['system'] = (toy) => ({
   ...toy,
   watch: (...given) => {

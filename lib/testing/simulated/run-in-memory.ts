@@ -73,6 +73,7 @@ export interface MemoryRunOptions {
   /** Changes the toy system. */
   readonly system?: (toy: System, clock: Clock) => System;
   readonly paths?: readonly RecoveryPath[];
+  readonly recordsRenames?: boolean | undefined;
   readonly timers?: readonly SystemTimer[];
   /** Turns the toy scenario into a run that chooses its own faults. */
   readonly sampler?: (scenario: Scenario) => {
@@ -124,6 +125,7 @@ export async function runInMemory({
   system = (toy) => toy,
   paths,
   timers,
+  recordsRenames,
   sampler,
 }: MemoryRunOptions = {}): Promise<{ readonly history: History; readonly verdict: Verdict }> {
   const clock = virtualClock();
@@ -182,6 +184,7 @@ export async function runInMemory({
       askSettings,
       paths,
       timers,
+      recordsRenames,
       driver,
       faults: faultsAndSteps,
       progress,
@@ -231,7 +234,9 @@ export function toyPlatform({
       cpuUse: null,
     }),
     diagnose: async () => undefined,
-    provision: async (_, { onLog }) => {
+    provision: async (_, { onLog, files }) => {
+      cluster.onFile = ({ name }, change, path) =>
+        files?.onFile({ machine: name, service: 'toyd', change, path });
       cluster.onLog = ({ name }, line) => onLog({ machine: name, service: 'toyd', line });
       return {
         machines,

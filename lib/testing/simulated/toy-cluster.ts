@@ -72,6 +72,7 @@ export interface ToyNode {
 
 const SIGKILLED = 137;
 const WRITE_MS = 2;
+const SAVES_AFTER_MS = 40;
 const WARM_AFTER_MS = 40_000;
 const LATE_REPLICATION_MS = 200;
 const SECOND_PRIMARY_MS = 700;
@@ -81,6 +82,7 @@ export class ToyCluster {
   readonly nodes: readonly ToyNode[];
   readonly #clock: Clock;
   readonly dials: ToySettings;
+  onFile: (node: ToyNode, change: 'written' | 'renamed', path: string) => void = () => undefined;
   onLog: (node: ToyNode, line: string) => void = () => undefined;
   #lastPid = 100;
   #everLed = false;
@@ -134,6 +136,7 @@ export class ToyCluster {
       return;
     }
     node.running = true;
+    this.#clock.alarm(SAVES_AFTER_MS, () => this.#saveState(node));
     const { primary } = this;
     if (primary !== undefined) node.elements = new Set(primary.elements);
     else if (this.running.length === this.nodes.length && this.#mayLead()) {
@@ -200,6 +203,12 @@ export class ToyCluster {
       shown.filter((one) => range === undefined || (range[0] <= one && one < range[1])),
     );
     return { type: 'ok', machine: primary.name, value };
+  }
+
+  #saveState(node: ToyNode): void {
+    if (!node.running) return;
+    this.onFile(node, 'written', '/data/state.tmp');
+    this.onFile(node, 'renamed', '/data/state');
   }
 
   #log(node: ToyNode, line: string): void {

@@ -2,6 +2,7 @@ import { createInterface } from 'node:readline';
 import { stripVTControlCharacters } from 'node:util';
 import type Docker from 'dockerode';
 import { monotonicClock } from '../../../core/async/clock.ts';
+import { atWallTime, type Instant } from '../../../history/instant.ts';
 import { startIn } from '../../docker/api/exec.ts';
 import { demultiplex } from '../../docker/api/output.ts';
 import { ENTER, type Guest } from '../machines/guest.ts';
@@ -41,7 +42,7 @@ export async function followJournal(
   docker: Docker,
   { container }: Guest,
   mask: (text: string) => string,
-  onEntry: (entry: JournalEntry) => void,
+  onEntry: (entry: JournalEntry, happened: Instant | undefined) => void,
 ): Promise<Disposable> {
   const { stream } = await startIn(
     docker.getContainer(container),
@@ -54,7 +55,9 @@ export async function followJournal(
         ? objectIn(line)
         : { MESSAGE: line, SYSLOG_IDENTIFIER: 'journalctl' };
       const entry = fields && entryOf(fields, mask);
-      if (entry !== undefined) onEntry(entry);
+      const wallMs = Number(fields?.['__REALTIME_TIMESTAMP']) / 1_000;
+      if (entry !== undefined)
+        onEntry(entry, wallMs ? atWallTime(wallMs, monotonicClock) : undefined);
     });
   }
   return { [Symbol.dispose]: () => stream.destroy() };

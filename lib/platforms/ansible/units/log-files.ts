@@ -2,6 +2,7 @@ import { stripVTControlCharacters } from 'node:util';
 import { monotonicClock } from '../../../core/async/clock.ts';
 import { within } from '../../../core/async/within.ts';
 import { codeOf, messageOf } from '../../../core/errors/errors.ts';
+import { atWallTime } from '../../../history/instant.ts';
 import type { Building } from '../../docker/docker-platform.ts';
 import { POLL_LINE } from '../pacemaker/status.ts';
 import type { InspectedMachine } from './inspector.ts';
@@ -196,6 +197,9 @@ function ownerOf(
   return service ?? (outputOf(name) === undefined ? (container?.unit ?? own) : undefined);
 }
 
+/** `POLL_SECONDS` of open-files.py. A line may be that much older than the last write to its file. */
+const POLL_MS = 100;
+
 async function readNew(
   { positions, since, machine, mask, onLog }: Following,
   ask: Ask<FileVerbs>,
@@ -231,8 +235,9 @@ async function readNew(
         (one) => !POLL_LINE.test(one),
       );
       owner.log.add({ kind: 'output', lines, invocation: '', exitCode: undefined });
+      const happened = atWallTime(1_000 * version.changedAt, monotonicClock, POLL_MS);
       for (const line of lines)
-        onLog({ machine: machine.systemd.guest.machine.name, service: owner.name, line });
+        onLog({ machine: machine.systemd.guest.machine.name, service: owner.name, line, happened });
     }
     file.version = version;
   } catch (error) {

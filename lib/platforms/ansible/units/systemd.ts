@@ -2,6 +2,7 @@ import { createInterface } from 'node:readline';
 import type Docker from 'dockerode';
 import { allAfterSettled } from '../../../core/async/all-after-settled.ts';
 import { monotonicClock } from '../../../core/async/clock.ts';
+import type { Instant } from '../../../history/instant.ts';
 import { findRestarts, passEvent } from '../../docker/api/container-state.ts';
 import { startIn } from '../../docker/api/exec.ts';
 import { demultiplex } from '../../docker/api/output.ts';
@@ -74,7 +75,7 @@ export async function connectSystemd(options: SystemdOptions): Promise<Systemd> 
     });
     return own.use(started);
   };
-  const onEntry = (entry: JournalEntry): void => {
+  const onEntry = (entry: JournalEntry, happened: Instant | undefined): void => {
     const own = units.find(({ id }) => id === entry.unit);
     own?.log.add(entry);
     // The socket of a unit may be why it cannot start.
@@ -85,6 +86,7 @@ export async function connectSystemd(options: SystemdOptions): Promise<Systemd> 
         machine: guest.machine.name,
         service: unit?.name ?? JOURNAL,
         line: unit ? line : `${entry.program}: ${line}`,
+        happened,
       });
   };
   const follow = async (): Promise<void> => {

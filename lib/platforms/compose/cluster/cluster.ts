@@ -222,7 +222,7 @@ function memberOf(
     container,
     mask: plan.mask,
     terminal: serviceIn(plan.project, planned.service)['tty'] === true,
-    onLine: (line) => onLog({ machine, service: name, line }),
+    onLine: (line, happened) => onLog({ machine, service: name, line, happened }),
   });
   return {
     planned,

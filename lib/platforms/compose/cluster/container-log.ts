@@ -3,7 +3,7 @@ import { monotonicClock } from '../../../core/async/clock.ts';
 import { within } from '../../../core/async/within.ts';
 import { HAS_SBD } from '../../../model/cluster/fencing/cluster-manager.ts';
 import type { ContainerEvent } from '../../docker/api/container-state.ts';
-import { followLogs } from '../../docker/api/output.ts';
+import { followLogs, type OnLine } from '../../docker/api/output.ts';
 
 /** The log of a container, across its restarts. */
 export interface ContainerLog {
@@ -19,7 +19,7 @@ export interface ContainerLogOptions {
   readonly container: Docker.Container;
   readonly terminal: boolean;
   readonly mask: (text: string) => string;
-  readonly onLine: (line: string) => void;
+  readonly onLine: OnLine;
 }
 
 const LAST_LINES = 100;
@@ -41,11 +41,11 @@ export function containerLog({
   let ended: Promise<unknown> = Promise.resolve();
   let exitCode: number | undefined;
   let withSbd: Promise<boolean> | undefined;
-  const take = (raw: string): void => {
+  const take: OnLine = (raw, happened) => {
     const line = mask(raw);
     lines.push(line);
     if (lines.length > LAST_LINES) lines.shift();
-    onLine(line);
+    onLine(line, happened);
   };
   return {
     onEvent: (event) => {

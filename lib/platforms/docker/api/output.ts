@@ -6,6 +6,7 @@ import type Docker from 'dockerode';
 import { monotonicClock } from '../../../core/async/clock.ts';
 import { withTimeout } from '../../../core/async/within.ts';
 import { HarnessError } from '../../../core/errors/errors.ts';
+import { atWallTime, type Instant } from '../../../history/instant.ts';
 
 /** Standard output and standard error of a container without a terminal. */
 export function demultiplex(docker: Docker, raw: NodeJS.ReadableStream): readonly PassThrough[] {
@@ -23,6 +24,9 @@ export function demultiplex(docker: Docker, raw: NodeJS.ReadableStream): readonl
   return [output, error];
 }
 
+/** Gets a line, and the time at which Docker has read it from its process. */
+export type OnLine = (line: string, happened?: Instant) => void;
+
 interface LogOptions {
   readonly docker: Docker;
   readonly container: Docker.Container;
@@ -31,7 +35,7 @@ interface LogOptions {
    * read.
    */
   readonly since: number;
-  readonly onLine: (line: string) => void;
+  readonly onLine: OnLine;
   /** Whether the container has a TTY, so that stdout and stderr are one stream. */
   readonly terminal?: boolean;
 }
@@ -42,18 +46,30 @@ export interface Following {
   readonly ended: Promise<void>;
 }
 
+const STAMP = /^\d{4}-\d\d-\d\dT[\d:.]{18}Z /;
+
 /**
  * Calls back for each line that a container writes, until it exits. Colour codes are removed,
  * because only a terminal can show them and they break matching at word boundaries.
  */
 export async function followLogs(options: LogOptions): Promise<Following> {
   const { docker, container, since, onLine, terminal = false } = options;
-  const raw = await container.logs({ follow: true, stdout: true, stderr: true, since });
+  const raw = await container.logs({
+    follow: true,
+    stdout: true,
+    stderr: true,
+    timestamps: true,
+    since,
+  });
   const streams = terminal ? [raw] : demultiplex(docker, raw);
   const outputs = streams.map((output) => {
-    const lines = createInterface({ input: output }).on('line', (line) =>
-      onLine(stripVTControlCharacters(line)),
-    );
+    const lines = createInterface({ input: output }).on('line', (line) => {
+      const [stamp] = STAMP.exec(line) ?? [];
+      if (stamp === undefined) return onLine(stripVTControlCharacters(line));
+      // Each part of a long line has the stamp.
+      const text = stripVTControlCharacters(line.replaceAll(stamp, ''));
+      onLine(text, atWallTime(Date.parse(stamp.trim()), monotonicClock));
+    });
     return new Promise<void>((resolve) => lines.once('close', resolve));
   });
   return { ended: Promise.all(outputs).then(() => undefined) };

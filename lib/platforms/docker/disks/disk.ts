@@ -19,6 +19,7 @@ import { TOOLS } from '../api/tools.ts';
 import { aheadOfServices } from '../machines/cpu-shares.ts';
 import type { DiskStore } from './store.ts';
 import { flushesOf } from './store.ts';
+import { WATCH_CAPABILITIES } from './watch-files.ts';
 import { type Handover, handOverLayer, moveLayers } from './writable-layers.ts';
 
 export interface DockerDiskOptions {
@@ -101,7 +102,7 @@ export async function dockerDisk(options: DockerDiskOptions): Promise<PoweredDis
   const places = Array.from({ length: folders }, (_, index) => `${FOLDERS}${index + 1}`);
   const mounter = await createMounter(options, volume);
   const mount = async () => {
-    await mounter.start().catch(unlessAlready);
+    await mounter.start().then(() => diskStore.fileWatch?.start(machine, mounter), unlessAlready);
   };
   await mount();
   const inMounter = (command: readonly string[]) => exec(docker, mounter, command);
@@ -184,7 +185,7 @@ export async function dockerDisk(options: DockerDiskOptions): Promise<PoweredDis
 }
 
 async function createMounter(
-  { docker, machine, image, name, labels, tools }: DockerDiskOptions,
+  { docker, diskStore, machine, image, name, labels, tools }: DockerDiskOptions,
   volume: string,
 ): Promise<Docker.Container> {
   return docker.createContainer({
@@ -197,6 +198,7 @@ async function createMounter(
         `${volume}:/disk:nocopy`,
         ...(tools === undefined ? [] : [`${tools}:${TOOLS}:nocopy`]),
       ],
+      ...(diskStore.fileWatch && { CapAdd: WATCH_CAPABILITIES }),
       // The test reads and writes run here. Their wait for a CPU would count as a wait for the disk.
       ...(await aheadOfServices(docker)),
     }),

@@ -11,8 +11,9 @@ import { readIfThere } from '../host/read-if-there.ts';
 import { type Agent, startAgent } from '../machines/agent.ts';
 import { HARDWARE_SHARES } from '../machines/cpu-shares.ts';
 import { diskSizesOf, RESERVE_MIB, USUAL_SIZES } from './sizes.ts';
+import type { FileWatch } from './watch-files.ts';
 
-export interface DiskStoreOptions {
+export interface DiskStoreOptions extends Pick<DiskStore, 'fileWatch'> {
   readonly docker: Docker;
   readonly run: string;
   /** The image built from images/machine. */
@@ -73,6 +74,8 @@ export interface DiskStore extends Disposable {
   readonly isThin: boolean;
   /** The clock times at which a `sync` outside the machines has flushed all disks. */
   readonly hostSyncs: readonly number[];
+  /** Set if the run watches the files on its disks. */
+  readonly fileWatch?: FileWatch | undefined;
   /** The image of a machine's disk, in that container. Its snapshot has the suffix `.cut`. */
   fileOf(machine: string): string;
   /** Makes room for larger disks than the usual ones. */
@@ -168,6 +171,7 @@ export async function startDiskStore(options: DiskStoreOptions): Promise<DiskSto
     medium,
     isThin: thin !== undefined,
     hostSyncs: syncs.times,
+    fileWatch: options.fileWatch,
     fileOf,
     grow: async (byMiB) => {
       await runInDiskStore(agent, ['rack', 'grow', own, String(byMiB)]);

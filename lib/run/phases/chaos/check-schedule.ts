@@ -4,6 +4,7 @@ import { isHeld } from '../../../judge/verdict/fault-reach.ts';
 import type { Capability } from '../../../model/cluster/capability.ts';
 import type { Part } from '../../../model/cluster/parts.ts';
 import type { AnyFault, ConfiguredFault, FaultSpec } from '../../../model/scenario/fault.ts';
+import { eventsOf, fileEventsIn, isOfFile } from '../../../model/scenario/node-event.ts';
 import type { Scenario } from '../../../model/scenario/scenario.ts';
 import { afterPrevious, awaitedWrite, type Injection } from '../../../model/scenario/schedule.ts';
 import { entryName, isStep } from '../../../model/scenario/step.ts';
@@ -65,6 +66,8 @@ function check(
   checkAgainstTopology(injection, topology, name);
   checkDataSystem(injection, topology, name);
   checkParts(bound, name, topology, faults);
+  if (eventsOf(injection).some(isOfFile))
+    checkParts({ kind: 'the event of a file', parts: ['disk'] }, name, topology, faults);
   return { injection, fault: bound };
 }
 
@@ -94,6 +97,8 @@ export function capabilitiesFor(
   return new Set([
     ...(scenario.topology.needs ?? []),
     ...checked.flatMap(({ fault }) => fault.needs),
+    // Files are watched on the machines' disks.
+    ...(fileEventsIn(scenario).length > 0 ? (['disks'] as const) : []),
     // Throughputs are comparable only on the same kind of disk.
     ...(scenario.workloads?.some(({ closedLoop }) => closedLoop) ? (['disks'] as const) : []),
   ]);

@@ -1,0 +1,21 @@
+import { expect } from 'vitest';
+import { passes, test } from '../support/scenario-test.ts';
+import { redisInterruptedSync } from './events.ts';
+
+test(
+  'faults follow a log line, and a rename on a machine that has just booted',
+  passes(redisInterruptedSync),
+  ({ history: { events } }) => {
+    const [, ofLine, ofRename] = events.of('injected').map(({ sinceEvent }) => sinceEvent);
+    expect(ofLine).toMatchObject({ machine: 'redis-1', what: expect.stringContaining('BGSAVE') });
+    expect(ofRename).toMatchObject({
+      machine: 'redis-3',
+      what: expect.stringMatching(/^\/var\/lib\/redis\/appendonlydir\/.*\.base\.rdb$/),
+    });
+    expect(events.of('injection').map(({ machines }) => machines.join())).toEqual([
+      'redis-3',
+      'redis-1',
+      'redis-3',
+    ]);
+  },
+);

@@ -1,0 +1,35 @@
+import {
+  at,
+  chaos,
+  eventNode,
+  kill,
+  machine,
+  pause,
+  powerCycle,
+  redisSentinel,
+  seconds,
+  service,
+  set,
+} from '../../lib/index.ts';
+import { dataIntact } from '../support/assertions.ts';
+
+const replica = service('redis', machine(3));
+
+/** A replica that has lost power copies the data of the primary, and then rewrites its own files. */
+export const redisInterruptedSync = chaos('redis-interrupted-sync', {
+  title:
+    'A replica loses power, the primary freezes when it begins the transfer, and the replica is killed between two renames',
+  topology: redisSentinel(),
+  workloads: [set({ on: 'redis' })],
+  schedule: [
+    at(seconds(1), powerCycle({ offFor: seconds(1) }), machine(3)),
+    at(0, pause({ lasts: seconds(1) }), service('redis', eventNode()), {
+      event: { log: 'Starting BGSAVE for SYNC' },
+    }),
+    at(0, kill({ downFor: seconds(1) }), service('redis', eventNode()), {
+      event: { renamed: '*.base.rdb', on: replica },
+    }),
+  ],
+  expect: dataIntact,
+  timing: { steadyMs: seconds(1), stabilityMs: seconds(1) },
+});
