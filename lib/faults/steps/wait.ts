@@ -4,8 +4,8 @@ import { recipe } from '../../core/schema/recipe.ts';
 import { formatMs } from '../../core/text/duration.ts';
 import type { Service } from '../../model/cluster/service.ts';
 import { describeExit } from '../../model/cluster/service-startup.ts';
-import type { EventPlace } from '../../model/scenario/event-watcher.ts';
 import { type FaultContext, type FaultSpec, fault } from '../../model/scenario/fault.ts';
+import type { EventPlace } from '../../model/scenario/node-event.ts';
 import {
   describeNodeEvent,
   describeReport,

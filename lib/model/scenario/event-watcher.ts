@@ -2,24 +2,10 @@ import type { Clock } from '../../core/async/clock.ts';
 import { withoutSecrets } from '../../core/text/secrets.ts';
 import { shortLine } from '../../core/text/short-line.ts';
 import { between, type Instant } from '../../history/instant.ts';
+import type { EventPlace, EventSource, NodeEvent, SeenEvent } from './node-event.ts';
 import { describeReport, isReported, linearPattern, pathPattern } from './node-event.ts';
 import type { FileChange, LogLine } from './platform.ts';
-import type { NodeEvent } from './schedule.ts';
 import type { Observation } from './system.ts';
-
-/** Where an event happens. A log line and a file have a service, and a poll has a system. */
-export interface EventPlace {
-  readonly machine: string;
-  readonly service?: string | undefined;
-  readonly system?: string | undefined;
-}
-
-/** An event that has happened. Its time is that of the event, not that of its arrival. */
-export interface SeenEvent extends Instant {
-  readonly machine: string;
-  /** The line, role, state or path, without secrets. */
-  readonly what: string;
-}
 
 /** One answer of a node, with the clock time of the request. */
 export interface Poll extends EventPlace {
@@ -27,19 +13,11 @@ export interface Poll extends EventPlace {
   readonly askedAt: number;
 }
 
-export interface NextEventOptions {
-  readonly isAt: (place: EventPlace) => boolean;
-  readonly withinMs: number;
-  readonly signal?: AbortSignal | undefined;
-}
-
 /** Gets all that happens on the nodes of a run. Faults and the step `wait` wait here. */
-export interface EventWatcher {
+export interface EventWatcher extends EventSource {
   onLog(line: LogLine): void;
   onFile(change: FileChange): void;
   onPoll(poll: Poll): void;
-  /** The next such event. Undefined if none comes in time, or if the signal aborts. */
-  next(event: NodeEvent, options: NextEventOptions): Promise<SeenEvent | undefined>;
 }
 
 type News = LogLine | FileChange | (Poll & { readonly before: Poll });

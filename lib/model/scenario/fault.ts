@@ -21,7 +21,7 @@ import type { RunPlaybook } from '../cluster/playbook.ts';
 import type { ApplyRevision, Revisions } from '../cluster/revision.ts';
 import type { BringIn, Roster } from '../cluster/roster.ts';
 import type { Service, ServiceState } from '../cluster/service.ts';
-import type { EventWatcher } from './event-watcher.ts';
+import type { EventSource } from './node-event.ts';
 import type { Redundancy } from './system.ts';
 import type { Candidates, ReportedState, Target } from './target.ts';
 import type { BegunChange, LoadChange } from './workload.ts';
@@ -61,7 +61,7 @@ export interface FaultContext<N extends Need = never> extends HealContext<N> {
   readonly random: Random;
   /** Returns the latest observations of each system's machines. */
   readonly observations: () => Candidates['observations'];
-  readonly events: Pick<EventWatcher, 'next'>;
+  readonly events: EventSource;
   /** A system's redundancy by its latest observations. Undefined before the load has started. */
   readonly redundancyOf?: ((system: string) => Redundancy | undefined) | undefined;
   /**

@@ -1,13 +1,61 @@
 import { setFlagsFromString } from 'node:v8';
 import { z } from 'zod';
 import { messageOf } from '../../core/errors/errors.ts';
+import { roundToMicrosecond } from '../../core/text/duration.ts';
 import { withoutSecrets } from '../../core/text/secrets.ts';
-import { facts } from '../../history/format/values.ts';
-import type { FaultSpec } from './fault.ts';
-import type { Scenario } from './scenario.ts';
-import type { AwaitedEvent, Injection, NodeEvent } from './schedule.ts';
+import { type Fact, facts } from '../../history/format/values.ts';
+import type { EventOf } from '../../history/history.ts';
+import type { Instant } from '../../history/instant.ts';
 import type { Observation } from './system.ts';
-import { describeTarget } from './target.ts';
+import { describeTarget, type Target } from './target.ts';
+
+/** Something that happens on a node. */
+export type NodeEvent =
+  /** A service logs a line that matches this regular expression. */
+  | { readonly log: string }
+  /** A node begins to report this role. */
+  | { readonly role: 'primary' | 'replica' | 'none' }
+  /** A node begins to report these values in its state. */
+  | { readonly state: Readonly<Record<string, Fact>> }
+  /** A service writes to a file with this path, which may be a glob. */
+  | { readonly written: string }
+  /** A service renames a file to this path, which may be a glob. */
+  | { readonly renamed: string };
+
+/** Makes a fault that is due wait for the next such event. */
+export type AwaitedEvent = NodeEvent & {
+  /** The machines and the service on which the event counts. By default, all. */
+  readonly on?: Target;
+  /** The longest wait, in ms. The fault is not injected after that, and the run cannot pass. */
+  readonly withinMs?: number;
+  /** The time from the event to the fault, in ms. By default, none. */
+  readonly afterMs?: number;
+};
+
+/** Where an event happens. A log line and a file have a service, and a poll has a system. */
+export interface EventPlace {
+  readonly machine: string;
+  readonly service?: string | undefined;
+  readonly system?: string | undefined;
+}
+
+/** An event that has happened. Its time is that of the event, not that of its arrival. */
+export interface SeenEvent extends Instant {
+  readonly machine: string;
+  /** The line, role, state or path, without secrets. */
+  readonly what: string;
+}
+
+export interface NextEventOptions {
+  readonly isAt: (place: EventPlace) => boolean;
+  readonly withinMs: number;
+  readonly signal?: AbortSignal | undefined;
+}
+
+export interface EventSource {
+  /** The next such event. Undefined if none comes in time, or if the signal aborts. */
+  next(event: NodeEvent, options: NextEventOptions): Promise<SeenEvent | undefined>;
+}
 
 /** The default of an event's `withinMs`. */
 export const EVENT_WITHIN_MS = 60_000;
@@ -54,17 +102,25 @@ export const hasOneKind = z.refine<object>((event) => kindsIn(event).length === 
 
 export const nodeEventSchema = z.strictObject(eventFields).check(hasOneKind);
 
+/** What this file needs of a fault or a step. */
+interface Action {
+  readonly kind: string;
+  readonly settings: Readonly<Record<string, Fact>>;
+}
+
+interface Entry {
+  readonly event?: AwaitedEvent;
+  readonly fault: Action;
+}
+
 /** The event for which a valid step `wait` waits, if it is one. */
-export function eventOfWait({ until, event }: FaultSpec['settings']): NodeEvent | undefined {
+export function eventOfWait({ until, event }: Action['settings']): NodeEvent | undefined {
   if (until === 'primary' || until === 'replica') return { role: until };
   return typeof event === 'string' ? (JSON.parse(event) as NodeEvent) : undefined;
 }
 
 /** The events for which an entry waits: before it begins, and as the step `wait`. */
-export const eventsOf = ({
-  event,
-  fault,
-}: Pick<Injection, 'event' | 'fault'>): readonly AwaitedEvent[] =>
+export const eventsOf = ({ event, fault }: Entry): readonly AwaitedEvent[] =>
   [event, fault.kind === 'wait' ? eventOfWait(fault.settings) : undefined].filter(
     (one) => one !== undefined,
   );
@@ -75,7 +131,10 @@ export const isOfFile = (event: NodeEvent): boolean => 'written' in event || 're
 export const fileEventsIn = ({
   setup = [],
   schedule,
-}: Pick<Scenario, 'setup' | 'schedule'>): readonly NodeEvent[] =>
+}: {
+  readonly setup?: readonly { readonly step: Action }[] | undefined;
+  readonly schedule: readonly Entry[];
+}): readonly NodeEvent[] =>
   [...setup.map(({ step }) => ({ fault: step })), ...schedule].flatMap(eventsOf).filter(isOfFile);
 
 /**
@@ -137,3 +196,19 @@ export const describeReport = (event: Extract<NodeEvent, { role: string } | { st
     : `state ${Object.entries(event.state)
         .map(([key, value]) => `${key} ${value}`)
         .join(', ')}`;
+
+/** The delay from an event to the effect of its fault, as the history has it. */
+export const sinceEvent = (
+  seen: SeenEvent | undefined,
+  effect: Instant,
+): Pick<EventOf<'injected'>, 'sinceEvent'> =>
+  seen === undefined
+    ? {}
+    : {
+        sinceEvent: {
+          ms: roundToMicrosecond(effect.at - seen.at),
+          resolutionMs: Math.ceil(effect.uncertaintyMs + seen.uncertaintyMs),
+          machine: seen.machine,
+          what: seen.what,
+        },
+      };

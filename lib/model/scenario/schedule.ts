@@ -1,6 +1,8 @@
-import type { Fact } from '../../history/format/values.ts';
 import type { FaultSpec } from './fault.ts';
+import type { AwaitedEvent, NodeEvent } from './node-event.ts';
 import type { Target } from './target.ts';
+
+export type { AwaitedEvent, NodeEvent };
 
 /** When a fault is injected: at a fixed time, after recovery, or after the previous entry. */
 export type When =
@@ -38,29 +40,6 @@ export interface AfterTick {
   readonly of: string;
   readonly afterMs: number;
 }
-
-/** Something that happens on a node. */
-export type NodeEvent =
-  /** A service logs a line that matches this regular expression. */
-  | { readonly log: string }
-  /** A node begins to report this role. */
-  | { readonly role: 'primary' | 'replica' | 'none' }
-  /** A node begins to report these values in its state. */
-  | { readonly state: Readonly<Record<string, Fact>> }
-  /** A service writes to a file with this path, which may be a glob. */
-  | { readonly written: string }
-  /** A service renames a file to this path, which may be a glob. */
-  | { readonly renamed: string };
-
-/** Makes a fault that is due wait for the next such event. */
-export type AwaitedEvent = NodeEvent & {
-  /** The machines and the service on which the event counts. By default, all. */
-  readonly on?: Target;
-  /** The longest wait, in ms. The fault is not injected after that, and the run cannot pass. */
-  readonly withinMs?: number;
-  /** The time from the event to the fault, in ms. By default, none. */
-  readonly afterMs?: number;
-};
 
 interface TimingOptions {
   readonly event?: AwaitedEvent | undefined;

@@ -1,10 +1,8 @@
 import { seededRandom } from '../../../core/async/random.ts';
 import { beginWait } from '../../../core/async/waits.ts';
-import { formatMs, roundToMicrosecond } from '../../../core/text/duration.ts';
-import type { EventOf } from '../../../history/history.ts';
-import type { Instant } from '../../../history/instant.ts';
+import { formatMs } from '../../../core/text/duration.ts';
 import type { Machine } from '../../../model/cluster/machine.ts';
-import type { EventPlace, SeenEvent } from '../../../model/scenario/event-watcher.ts';
+import type { EventPlace, SeenEvent } from '../../../model/scenario/node-event.ts';
 import { describeNodeEvent, EVENT_WITHIN_MS } from '../../../model/scenario/node-event.ts';
 import type { AwaitedEvent } from '../../../model/scenario/schedule.ts';
 import { machinesFor, resolveTarget, type Target } from '../../../model/scenario/target.ts';
@@ -64,19 +62,3 @@ const runs = (
       [service, from.service].every((name) => name === undefined || name === one.name) &&
       [system, from.system].every((name) => name === undefined || name === one.system),
   );
-
-/** The delay from an event to the effect of its fault, as the history has it. */
-export const sinceEvent = (
-  seen: SeenEvent | undefined,
-  effect: Instant,
-): Pick<EventOf<'injected'>, 'sinceEvent'> =>
-  seen === undefined
-    ? {}
-    : {
-        sinceEvent: {
-          ms: roundToMicrosecond(effect.at - seen.at),
-          resolutionMs: Math.ceil(effect.uncertaintyMs + seen.uncertaintyMs),
-          machine: seen.machine,
-          what: seen.what,
-        },
-      };

@@ -3,10 +3,9 @@ import { withoutSecrets } from '../../../core/text/secrets.ts';
 import type { Recorder } from '../../../history/history.ts';
 import { anyFailed, type StepResult } from '../../../history/step-result.ts';
 import type { Timeline } from '../../../history/timeline.ts';
-import type { SeenEvent } from '../../../model/scenario/event-watcher.ts';
 import type { ConfiguredFault, FaultContext } from '../../../model/scenario/fault.ts';
+import { type SeenEvent, sinceEvent } from '../../../model/scenario/node-event.ts';
 import { entryName } from '../../../model/scenario/step.ts';
-import { sinceEvent } from './await-event.ts';
 
 export interface PerformStepOptions {
   readonly timeline: Timeline;
