@@ -53,6 +53,8 @@ async function runSchedule(
     const earlier = [...injections];
     const waitWithJitter = async (plannedMs: number): Promise<void> => {
       const ms = plannedMs + (jitters[index] ?? 0);
+      // Even a sleep of no time would let the first event pass.
+      if (event !== undefined && ms <= 0) return;
       using _wait = beginWait(clock, `${entryName(checked.fault.kind, index)} is due`, ms);
       await clock.sleep(ms, signal);
     };
