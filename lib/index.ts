@@ -92,6 +92,7 @@ export {
   cacheMisses,
   deaf,
   deliveryDelay,
+  downtime,
   failedRequests,
   fenced,
   fencedPerFault,

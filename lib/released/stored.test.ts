@@ -95,7 +95,9 @@ describe.each(releases)('%s', (name) => {
 
   test('a stored history gets the same findings as at the release', async () => {
     const history = await readHistoryFile(join(release, 'run', 'history.jsonl'));
-    const today = JSON.stringify(jsonReport(reportOf(history, measures)));
+    // No release has this measure yet.
+    const asReleased = measures.filter((measure) => measure.name !== 'downtime');
+    const today = JSON.stringify(jsonReport(reportOf(history, asReleased)));
     const then = corrected(name, readJson(release, 'run', 'results.json'));
     const [is, was] = [today, withoutNpx(then)].map(withoutWording);
     // The verdict's reason may go on with its subject and the damage of the run.

@@ -21,7 +21,9 @@ const subject = z.object({
     .int()
     .nonnegative()
     .optional()
-    .describe('For a rolling fault, the position of the machine, from 0.'),
+    .describe(
+      'The repetition of a fault, or the position of the machine in a rolling fault, from 0.',
+    ),
   workload: z.string().optional().describe('Name of the workload.'),
   system: z.string().optional().describe('Name of the system.'),
   machine: z

@@ -182,7 +182,7 @@ function predictedOf(
 }
 
 const isRecovery = ({ measure }: Assertion): boolean =>
-  measure.startsWith('rto.') || measure === 'longest-outage';
+  measure.startsWith('rto.') || ['longest-outage', 'downtime'].includes(measure);
 
 const isAbout = ({ blow: faultIndex }: Assertion, index: number): boolean =>
   faultIndex === undefined || faultIndex === index;

@@ -163,6 +163,7 @@ export const plannedFault = ({
   tick,
   event,
   until,
+  repeat,
   fault,
   target,
 }: Injection): PlannedFault => ({
@@ -180,6 +181,7 @@ export const plannedFault = ({
   settings: recordedSettings(fault),
   lastsMs: fault.lastsMs,
   ...(until && { until }),
+  ...(repeat && { repeat }),
   target: describeTarget(target),
 });
 

@@ -2,6 +2,7 @@ import { expect } from 'vitest';
 import { fails, firstValue, passes, test } from '../support/scenario-test.ts';
 import {
   ledgerEverything,
+  ledgerFlappingLink,
   ledgerFlushedPowerCut,
   ledgerKill,
   ledgerMedley,
@@ -46,3 +47,12 @@ test(
 );
 
 test('each of two overlapping delays is proven', passes(ledgerTwoDelays));
+
+test(
+  'a link flaps, and the downtime of all repetitions adds up',
+  passes(ledgerFlappingLink),
+  (report) => {
+    expect(report.history.events.of('healed').map(({ step }) => step)).toEqual([0, 1, 2, 3, 4]);
+    expect(firstValue(report, 'downtime')).toBeGreaterThan(3_000);
+  },
+);

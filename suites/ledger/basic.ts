@@ -11,6 +11,7 @@ import {
   diskReadOnly,
   diskSlow,
   diskStall,
+  downtime,
   kill,
   ledger,
   linkDown,
@@ -132,4 +133,18 @@ export const ledgerTwoDelays = chaos('ledger-two-delays', {
   ],
   expect: [nothingLost],
   timing,
+});
+
+/** The pauses are shorter than the stability window, so only `downtime` tells them from the faults. */
+export const ledgerFlappingLink = chaos('ledger-flapping-link', {
+  title: 'The link of a machine goes down five times, for a second each',
+  topology: ledger({ flush: 'before' }),
+  workloads: [set({ on: 'ledger', deadlineMs: 300 })],
+  schedule: [
+    at(seconds(1), linkDown({ lasts: seconds(1) }), machine(1), {
+      repeat: { times: 5, upFor: seconds(2) },
+    }),
+  ],
+  expect: [downtime.atMost(seconds(12)), nothingLost],
+  timing: { steadyMs: seconds(1) },
 });

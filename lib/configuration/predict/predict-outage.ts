@@ -13,6 +13,7 @@ import { singleLossOf } from './single-loss.ts';
  */
 export const predictOutage: typeof predictFault = (of, layersOf) => {
   const { injection, workload, scenario } = of;
+  if (injection.repeat !== undefined) return undefined;
   if (whyNotPredicted(scenario.topology, workload.system) !== undefined) return undefined;
   return (
     unlessUnreadable(() => predictFault(of, layersOf)) ??

@@ -40,7 +40,8 @@ export function predictionsOf(
   layersOf: LayersOf = (system) => ownLayers(topology, system),
   clientsOf?: string,
 ): readonly FaultPrediction[] {
-  const gone = singleLossOf(injection, topology);
+  // The timers of a repetition depend on the one before it.
+  const gone = injection.repeat ? undefined : singleLossOf(injection, topology);
   return topology.systems.flatMap(({ name }) => {
     if (whyNotPredicted(topology, name) !== undefined) return [];
     const found =

@@ -89,10 +89,12 @@ export function singleFaultScenario(
     ...scenario,
     name: `${scenario.name}-fault-${injection + 1}`,
     title: `Only fault ${injection + 1} of ${scenario.name} (${scenario.schedule[injection]?.fault.kind}), for ${formatMs(lastsMs)}: longer than the baseline should need to recover`,
-    schedule: scenario.schedule.slice(injection, injection + 1).map(({ until: _, ...one }) => ({
-      ...one,
-      when: { atMs: 0 },
-      fault: { ...one.fault, lastsMs },
-    })),
+    schedule: scenario.schedule
+      .slice(injection, injection + 1)
+      .map(({ until: _, repeat: __, ...one }) => ({
+        ...one,
+        when: { atMs: 0 },
+        fault: { ...one.fault, lastsMs },
+      })),
   };
 }

@@ -2,6 +2,7 @@ import { productNamed } from '../../clusters/built-in/index.ts';
 import { sum } from '../../core/lists.ts';
 import type { UsualTimes } from '../../model/product/product.ts';
 import { type Scenario, timingOf } from '../../model/scenario/scenario.ts';
+import { repeatedMs } from '../../model/scenario/schedule.ts';
 import { healthyForMs } from '../../run/phases/health.ts';
 import {
   type GatePlan,
@@ -76,7 +77,7 @@ export function sampleMsOf(
   times: readonly PredictedTime[],
 ): number {
   const stableMs = healthyForMs(timingOf(scenario));
-  const { fault, until } = scenario.schedule[index] ?? {};
+  const { fault, until, repeat } = scenario.schedule[index] ?? {};
   if (fault?.kind === 'write') return Number(fault.settings['mib']) * MS_PER_MIB;
   const lastsMs = until === 'written' ? 0 : (fault?.lastsMs ?? 0);
   const predicted = times.flatMap(({ of }) => timeOf(of.baseline) ?? []);
@@ -84,7 +85,7 @@ export function sampleMsOf(
   const failoverMs = middles.length > 0 ? Math.max(...middles) : FAILOVER_MS;
   const heldMs = until === 'served' ? Math.min(lastsMs, failoverMs + stableMs) : lastsMs;
   const rejoinMs = Math.max(...usualTimesOf(scenario).map(({ rejoin }) => rejoin));
-  return Math.round(AIM_MS + heldMs + rejoinMs + stableMs);
+  return Math.round(AIM_MS + repeatedMs(heldMs, repeat) + rejoinMs + stableMs);
 }
 
 /** A topology of several systems, such as the control plane, may state times of its own. */

@@ -11,6 +11,7 @@ export const comparedTimes: readonly string[] = [
   'rto.servers',
   'rto.redundancy',
   'longest-outage',
+  'downtime',
 ];
 
 /** Measures that are known as soon as the cluster has recovered from a fault. */

@@ -3,7 +3,7 @@ import { seededRandom } from '../../core/async/random.ts';
 import { seconds } from '../../core/text/duration.ts';
 import { none } from '../../faults/none.ts';
 import { kill } from '../../faults/process/kill.ts';
-import { nothingLost, rto } from '../../judge/measures/assertions.ts';
+import { downtime, nothingLost, rto } from '../../judge/measures/assertions.ts';
 import { measures } from '../../judge/measures/index.ts';
 import { reportOf } from '../../judge/verdict/report.ts';
 import type { SystemTimer } from '../../model/product/periodic-timer.ts';
@@ -63,6 +63,19 @@ test('one cluster gives many samples, and is read and restarted once', async () 
   ]);
   expect(events.of('final-read')).toHaveLength(2 * 3);
   expect([report.verdict.kind, report.verdict.judgements.length]).toEqual(['pass', 4 + 1]);
+});
+
+test('all repetitions of a fault are one sample, with their total downtime', async () => {
+  const repeat = { times: 3, upFor: seconds(1) };
+  const { run } = await sampled([0, 0], {
+    dials: { electionMs: 600_000 },
+    schedule: [at(0, kill({ downFor: seconds(1) }), role('primary'), { repeat })],
+    expect: [downtime.atMost(seconds(4)), rto.all.atMost(seconds(6))],
+  });
+  const about3s = expect.closeTo(3_000, -3);
+  expect(valuesOf(run.samples, 'downtime')).toEqual([about3s, about3s]);
+  const verdicts = run.samples.flatMap(({ assertions }) => assertions.map((one) => one.verdict));
+  expect(new Set(verdicts)).toEqual(new Set(['pass']));
 });
 
 test('a waived loss fails no sample', async () => {

@@ -62,11 +62,13 @@ export const uncomparedRedundancy = (groups: readonly Group[]): readonly string[
   );
 
 /**
- * Whether a series is a compared time. `longest-outage` and `rto.servers` repeat the outages of
- * `rto.all`, so they count only if they have a limit.
+ * Whether a series is a compared time. `longest-outage`, `downtime` and `rto.servers` repeat the
+ * outages of `rto.all`, so they count only if they have a limit.
  */
 const isTime = ({ measure: { name }, hasAssertion }: Series): boolean =>
-  ['longest-outage', 'rto.servers'].includes(name) ? hasAssertion : comparedTimes.includes(name);
+  ['longest-outage', 'downtime', 'rto.servers'].includes(name)
+    ? hasAssertion
+    : comparedTimes.includes(name);
 
 /**
  * Safety anomalies that have no assertion. RPO is left out, because it would count the same loss

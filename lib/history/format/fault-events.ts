@@ -38,7 +38,7 @@ const step = z
   .nonnegative()
   .optional()
   .describe(
-    'The step of a fault that targets machines one after another, from 0. Absent if it targets all at once.',
+    'The step of a fault that repeats, or targets machines one after another, from 0. Absent for any other fault.',
   );
 
 export const injection = z.object({

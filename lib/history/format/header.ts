@@ -82,6 +82,10 @@ export const scheduled = z.object({
     .describe(
       'The fault ends as soon as clients are served again, or the next write step has ended. lastsMs is the limit.',
     ),
+  repeat: z
+    .object({ times: z.int(), upFor: z.number() })
+    .optional()
+    .describe('The fault is injected this often, with pauses of upFor ms. Each time is a step.'),
   target: z.string(),
 });
 

@@ -24,6 +24,9 @@ export const rto = {
  */
 export const longestOutage = limitOn('longest-outage');
 
+/** A limit in ms on the total downtime of a fault, over all its repetitions. */
+export const downtime = limitOn('downtime');
+
 /** A limit on the time from the confirm of a message to its delivery, in ms. */
 export const deliveryDelay = limitOn('delivery-delay');
 

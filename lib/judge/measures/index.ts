@@ -33,6 +33,7 @@ import {
 } from './durability/data-integrity.ts';
 import { lostOldData } from './durability/lost-old-data.ts';
 import { rpo } from './durability/rpo.ts';
+import { downtime } from './recovery/downtime.ts';
 import { failedSteps } from './recovery/failed-steps.ts';
 import { longestOutage } from './recovery/longest-outage.ts';
 import { missedLoad } from './recovery/missed-load.ts';
@@ -83,6 +84,7 @@ export const measures: readonly Measure[] = [
   refusedTokens,
   deaf,
   longestOutage,
+  downtime,
   outages,
   unavailability,
   deliveryDelay,

@@ -4,7 +4,7 @@ import { type History, memoizePerHistory } from '../../history/events.ts';
 /** What a finding is about: one fault, workload or system. Empty for the whole run. */
 export interface Subject {
   readonly faultIndex?: number;
-  /** For a fault that targets machines one after another. */
+  /** For a fault that repeats, or targets machines one after another. */
   readonly step?: number;
   readonly workload?: string;
   readonly system?: string;

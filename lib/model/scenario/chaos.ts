@@ -7,6 +7,7 @@ import { assertionSchema } from '../../history/format/assertion.ts';
 import { waiverSchema } from '../../history/format/waiver.ts';
 import { eventFields, hasOneKind } from './node-event.ts';
 import type { Scenario } from './scenario.ts';
+import { repeatSchema } from './schedule.ts';
 
 /**
  * Defines a named scenario: `chaos('galera-kill', { title: ..., expect: [...] })`. The name is the
@@ -73,6 +74,7 @@ const scenarioShape = z.object({
         })
         .check(hasOneKind)
         .optional(),
+      repeat: repeatSchema.optional(),
       fault,
       target,
     }),

@@ -73,7 +73,10 @@ export interface Scenario {
 export function timingOf({ timing, expect }: Pick<Scenario, 'timing' | 'expect'>): Timing {
   const { stabilityMs = defaultTiming.stabilityMs } = timing ?? {};
   const pastLimits = expect
-    .filter(({ measure }) => measure.startsWith('rto.') || measure === 'longest-outage')
+    .filter(
+      ({ measure }) =>
+        measure.startsWith('rto.') || ['longest-outage', 'downtime'].includes(measure),
+    )
     .map(({ atMost }) => atMost + 2 * stabilityMs)
     .filter(Number.isFinite);
   const recoverWithinMs = Math.max(defaultTiming.recoverWithinMs, ...pastLimits);

@@ -1,3 +1,6 @@
+import { z } from 'zod';
+import { duration } from '../../core/schema/duration.ts';
+import { formatMs } from '../../core/text/duration.ts';
 import type { FaultSpec } from './fault.ts';
 import type { AwaitedEvent, NodeEvent } from './node-event.ts';
 import type { Target } from './target.ts';
@@ -31,8 +34,17 @@ export interface Injection {
   readonly event?: AwaitedEvent;
   /** Heals the fault as soon as clients are served again, or the next write step has ended. Its duration is then a limit. */
   readonly until?: 'served' | 'written';
+  readonly repeat?: Repeat;
   readonly fault: FaultSpec;
   readonly target: Target;
+}
+
+/** Injects a fault several times into the same machines, as with a flapping link. */
+export interface Repeat {
+  /** How often it is injected in all. */
+  readonly times: number;
+  /** The time from each heal to the next injection, in ms. */
+  readonly upFor: number;
 }
 
 /** Makes a fault that is due wait for a tick of this timer, and then for `afterMs`. */
@@ -46,6 +58,7 @@ interface TimingOptions {
   readonly jitterMs?: number;
   readonly tick?: AfterTick | undefined;
   readonly until?: Injection['until'] | undefined;
+  readonly repeat?: Repeat | undefined;
 }
 
 /** Schedules a fault at a time of the chaos phase, in ms, regardless of earlier faults. */
@@ -90,15 +103,32 @@ const scheduled = (
   when: When,
   fault: FaultSpec,
   target: Target,
-  { tick, event, until, jitterMs = event ? 0 : 500 }: TimingOptions,
+  { tick, event, until, repeat, jitterMs = event ? 0 : 500 }: TimingOptions,
 ): Injection => ({
   when,
   jitterMs,
   ...(tick && { tick }),
   ...(event && { event }),
   ...(until && { until }),
+  ...(repeat && { repeat }),
   fault,
   target,
+});
+
+/** The planned time from a fault's first injection to its last heal, if each injection lasts this long. */
+export const repeatedMs = (lastsMs: number, repeat: Repeat | undefined): number =>
+  repeat === undefined ? lastsMs : repeat.times * lastsMs + (repeat.times - 1) * repeat.upFor;
+
+/** The words that follow the duration of a repeated fault. Empty for any other fault. */
+export const describeRepeat = (repeat: Repeat | undefined): string =>
+  repeat === undefined ? '' : `, ${repeat.times} times with pauses of ${formatMs(repeat.upFor)}`;
+
+const MOST_TIMES = 100;
+
+/** `repeat` in a scenario file and in TypeScript. */
+export const repeatSchema = z.strictObject({
+  times: z.int().min(2).max(MOST_TIMES).describe('How often the fault is injected in all.'),
+  upFor: duration.describe('The time from each heal to the next injection.'),
 });
 
 /** For a fault with `until: written`: the position of the next write step, or -1. */

@@ -7,6 +7,7 @@ import type { EventOf } from '../../history/history.ts';
 import type { StepResult } from '../../history/step-result.ts';
 import { unreadableMachinesIn } from '../../judge/verdict/down-nodes.ts';
 import { uncheckedNotes } from '../../judge/verdict/unhealthy.ts';
+import type { Repeat } from '../../model/scenario/schedule.ts';
 import { entryName, isStep } from '../../model/scenario/step.ts';
 import { faultPhrases } from '../text/wording.ts';
 import { restartNotes } from './restarts.ts';
@@ -35,6 +36,8 @@ export interface FaultFacts {
   readonly lastsMs: number;
   /** For a power cut after which the machines return one by one: the time between them. */
   readonly backEveryMs?: number;
+  /** For all repetitions of a fault together: how many there were, and the planned pause. */
+  readonly repeat?: Repeat;
   readonly injectedProofs: readonly Proof[];
   readonly healedProofs: readonly Proof[];
   /** For a step that has ended: its result for each target. */
@@ -42,7 +45,7 @@ export interface FaultFacts {
 }
 
 /**
- * Every scheduled fault in order, injected or not. A rolling fault has one entry for each machine.
+ * Every scheduled fault in order, injected or not. A rolling or repeated fault has one entry for each step.
  */
 export function faultsOf({ header, events }: History): readonly FaultFacts[] {
   const all = [...events.of('injection'), ...events.of('injected'), ...events.of('healed')];
@@ -58,6 +61,26 @@ export function faultsOf({ header, events }: History): readonly FaultFacts[] {
     );
   });
 }
+
+/** Like `faultsOf`, but all repetitions of a fault are one entry, from the first injection to the last heal. */
+export const entriesOf = (history: History): readonly FaultFacts[] =>
+  [...Map.groupBy(faultsOf(history), ({ index }) => index)].flatMap(([index, steps]) => {
+    const { repeat } = history.header.schedule[index] ?? {};
+    const [first] = steps;
+    if (repeat === undefined || first === undefined || steps.length === 1) return steps;
+    const proofs = (key: 'injectedProofs' | 'healedProofs'): readonly Proof[] =>
+      steps.flatMap((one) =>
+        one[key].map((proof) => ({ ...proof, statement: `${one.number}: ${proof.statement}` })),
+      );
+    return {
+      ...first,
+      number: `${index + 1}`,
+      to: steps.at(-1)?.to,
+      repeat: { ...repeat, times: steps.length },
+      injectedProofs: proofs('injectedProofs'),
+      healedProofs: proofs('healedProofs'),
+    };
+  });
 
 /** The notes on a run's cluster. */
 const clusterNotes = (history: History): readonly string[] => [

@@ -144,6 +144,7 @@ const DOWNTIME: ReadonlySet<string> = new Set([
   'rto.servers',
   'rto.performance',
   'longest-outage',
+  'downtime',
   'unavailability',
   'delivery-delay',
   'deaf',

@@ -1,5 +1,6 @@
 import { formatMs } from '../../core/text/duration.ts';
 import { plural } from '../../core/text/wording.ts';
+import { describeRepeat } from '../../model/scenario/schedule.ts';
 import { entryName, isStep } from '../../model/scenario/step.ts';
 import type { FaultFacts } from '../facts/faults.ts';
 import { faultPhrases } from './wording.ts';
@@ -49,8 +50,10 @@ function numbered(entry: FaultFacts, first: FaultFacts): string {
 }
 
 /** The time until healing started. The boot time of a machine is not part of its power cut. */
-export function lasted({ fault, from = 0, to, lastsMs, backEveryMs, extent }: FaultFacts): string {
+export function lasted(facts: FaultFacts): string {
+  const { fault, from = 0, to, lastsMs, backEveryMs, extent, repeat } = facts;
   if (to === undefined) return ', and no healing was observed';
+  if (repeat !== undefined) return ` for ${formatMs(lastsMs)}${describeRepeat(repeat)}`;
   const ms = Math.min(lastsMs, to - from);
   if (backEveryMs && extent.machines.length > 1)
     return ` for ${formatMs(ms)} to ${formatMs(ms + (extent.machines.length - 1) * backEveryMs)}`;

@@ -2,8 +2,9 @@ import { shortLine } from '../../core/text/short-line.ts';
 import type { History } from '../../history/events.ts';
 import { describeConnections } from '../../history/load-changes.ts';
 import { placeOfResult, type StepResult } from '../../history/step-result.ts';
+import { describeRepeat } from '../../model/scenario/schedule.ts';
 import { isStep } from '../../model/scenario/step.ts';
-import { type FaultFacts, faultsOf } from '../facts/faults.ts';
+import { entriesOf, type FaultFacts } from '../facts/faults.ts';
 import { ENTRIES_NAMED, lasted, whatWasDone } from './fault-sentence.ts';
 
 const FAILED_OUTPUT_LINES = 8;
@@ -14,13 +15,13 @@ const FAULTS_LISTED = 30;
 
 /** One line for each entry of the schedule, with the output of failed steps. Empty for a few faults, which the summary names. */
 export function runbookLines(history: History): readonly string[] {
-  const entries = faultsOf(history);
+  const entries = entriesOf(history);
   const hasSteps = entries.some(({ fault }) => isStep(fault));
   const injected = entries.filter(({ from }) => from !== undefined);
   if (!hasSteps && injected.length <= ENTRIES_NAMED) return [];
   const start = Math.min(...entries.flatMap(({ from }) => from ?? []));
   const lines = entries.flatMap((entry) => [
-    `${entry.number.padStart(3)}  ${timeOf(entry, start)}  ${describe(entry)}${restartsOf(entry)}`,
+    `${entry.number.padStart(3)}  ${timeOf(entry, start)}  ${describe(entry)}${describeRepeat(entry.repeat)}${restartsOf(entry)}`,
     ...entry.results.flatMap(({ connections: one }) =>
       one?.wanted ? `     ${printable(describeConnections(one))}` : [],
     ),
@@ -37,7 +38,7 @@ export function runbookLines(history: History): readonly string[] {
 
 /** The faults and steps that took effect, one clause each, with the numbers that the table uses. */
 export function scheduleInBrief(history: History): readonly string[] {
-  const entries = faultsOf(history);
+  const entries = entriesOf(history);
   return entries
     .filter(({ from }) => from !== undefined)
     .map((entry) => {

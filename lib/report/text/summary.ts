@@ -8,7 +8,7 @@ import { formatValue } from '../../judge/verdict/format-value.ts';
 import { amountOf, type Finding } from '../../judge/verdict/measure.ts';
 import type { Report } from '../../judge/verdict/report.ts';
 import { missedWrites } from '../../judge/verdict/stored-data.ts';
-import { faultsOf } from '../facts/faults.ts';
+import { entriesOf } from '../facts/faults.ts';
 import { fenceSentences } from '../facts/fences.ts';
 import { findingsOf, worstOf } from '../facts/findings.ts';
 import { deafSentences } from './deaf-services.ts';
@@ -22,7 +22,7 @@ export const summaryOf = (report: Report): string => summaryParagraphs(report).j
 
 /** The summary in up to three parts: what was done, what clients had, and what remained. */
 export function summaryParagraphs(report: Report): readonly string[] {
-  const planned = faultsOf(report.history);
+  const planned = entriesOf(report.history);
   const injected = planned.filter(({ from }) => from !== undefined);
   if (injected.length === 0 && planned.length > 0) return [noneInjected(report)];
   const others = otherFailures(report);

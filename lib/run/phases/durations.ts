@@ -1,6 +1,6 @@
 import { EVENT_WITHIN_MS } from '../../model/scenario/node-event.ts';
 import { type Scenario, type Timing, timingOf } from '../../model/scenario/scenario.ts';
-import type { Injection } from '../../model/scenario/schedule.ts';
+import { type Injection, repeatedMs } from '../../model/scenario/schedule.ts';
 import { isStep } from '../../model/scenario/step.ts';
 import { healthyForMs, PATIENCE } from './health.ts';
 
@@ -96,11 +96,11 @@ function beginOf(
 
 /** The time from a fault's first injection to its last heal. */
 function lastsFor(
-  { target: { selection, order } }: Injection,
+  { target: { selection, order }, repeat }: Injection,
   lastsMs: number,
   machines: number,
 ): number {
-  if (order.order === 'together') return lastsMs;
+  if (order.order === 'together') return repeatedMs(lastsMs, repeat);
   const steps = stepsOf(selection, machines);
   return order.order === 'rolling' ? steps * lastsMs : (steps - 1) * order.everyMs + lastsMs;
 }

@@ -137,3 +137,23 @@ test('a setup script is recorded with its name, which is no part of the configur
   expect(configurationDigest(named)).toMatch(/^(?!unknown)/);
   expect(configurationDigest(named)).toBe(configurationDigest(withSetup('{ command: echo a }')));
 });
+
+const flap = (repeat: string) =>
+  `schedule: [{ at: 1s, fault: { unplug: { lasts: 1s } }, repeat: ${repeat}, target: one }]`;
+
+test('a repetition is kept when a scenario is written as a file or as a suite', () => {
+  const { path, schedule } = read(flap('{ times: 5, upFor: 2s }'));
+  expect(schedule[0]?.repeat).toEqual({ times: 5, upFor: 2_000 });
+  const document = documentOf(readScenario(path));
+  if ('because' in document) throw new Error(document.because.join());
+  expect(read(yamlOf(encodeDocument(document, '/'))).schedule).toEqual(schedule);
+  expect(suiteOf({ document, written: encodeDocument(document, '/') })).toContain(
+    '{ repeat: { times: 5, upFor: seconds(2) } }',
+  );
+});
+
+test.each([1, 2.5, 101])('a fault cannot repeat %d times', (times) => {
+  expect(() => read(flap(`{ times: ${times}, upFor: 2s }`))).toThrow(
+    /repeat.times: expected (at least 2|a whole number|at most 100), found/,
+  );
+});

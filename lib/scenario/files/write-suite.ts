@@ -74,7 +74,7 @@ function faultCode(
   written: WrittenDocument['schedule'][number] | undefined,
   use: UseImport,
 ): string {
-  const { at, withinMs, jitterMs, tick, event, until } = injection;
+  const { at, withinMs, jitterMs, tick, event, until, repeat } = injection;
   const on = event?.on;
   const delayMs = delayOf(at);
   const further = {
@@ -84,6 +84,7 @@ function faultCode(
     ...(tick && { tick }),
     ...(event && { event: { ...event, on: on && (() => targetCode(targetOf(on), use)) } }),
     ...(until && { until }),
+    ...(repeat && { repeat }),
   };
   const options = Object.keys(further).length === 0 ? [] : [literal(further, written, use)];
   const faultAndTarget = [

@@ -11,6 +11,7 @@ import { measures } from '../../../judge/measures/index.ts';
 import { formatValue } from '../../../judge/verdict/format-value.ts';
 import { capabilities } from '../../../model/cluster/capability.ts';
 import type { Scenario } from '../../../model/scenario/scenario.ts';
+import { describeRepeat } from '../../../model/scenario/schedule.ts';
 import { isStep, isUntargeted } from '../../../model/scenario/step.ts';
 import { estimateOf, type FaultPlan, planRun, type RunPlan } from '../../../run/plan-run.ts';
 import { type CapabilityStatus, capabilityChecker } from '../../../run/preflight/capabilities.ts';
@@ -142,7 +143,7 @@ function faultLines({
   const limit = entry.until ? ` until ${ends[entry.until]}, at most` : '';
   const lasts = entry.lastsMs > 0 ? `${limit} for ${formatMs(entry.lastsMs)}` : '';
   return [
-    `    ${number}  ${time(entry, jitterMs)}${afterEvent(entry)}${afterTick(entry)}: ${entry.fault}${lasts}${settingsText(entry.settings)}`,
+    `    ${number}  ${time(entry, jitterMs)}${afterEvent(entry)}${afterTick(entry)}: ${entry.fault}${lasts}${settingsText(entry.settings)}${describeRepeat(entry.repeat)}`,
     ...(isUntargeted(entry.fault) ? [] : [`       at ${entry.target}: ${describeTargets(whom)}`]),
     ...(note === undefined ? [] : [`       note: ${note}`]),
     ...expected.map((one) => `       expected: ${describeLimit({ ...one, blow: undefined })}`),

@@ -17,9 +17,8 @@ export function eachFault(
     workload: WorkloadFacts,
     probes: Sequence<Probe>,
   ) => Finding | readonly Finding[],
-  workloads: readonly WorkloadFacts[] = history.header.workloads,
+  { workloads = history.header.workloads, injections = injectedFaults(history) } = {},
 ): readonly Finding[] {
-  const injections = injectedFaults(history);
   return workloads.flatMap((workload) => {
     const probes = probesOf(history, workload);
     const spans = loadPeriods(history, workload.name).map((one) => ({

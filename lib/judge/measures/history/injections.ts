@@ -5,7 +5,7 @@ import { isStep } from '../../../model/scenario/step.ts';
 /** An injected fault. `at` is the fault time, f in the definitions of the measures. */
 export interface InjectedFault {
   readonly index: number;
-  /** The step, for a fault that affects machines one after another. */
+  /** The step, for a fault that repeats, or affects machines one after another. */
   readonly step: number | undefined;
   /** A control period is the fault `none`. */
   readonly kind: 'fault' | 'step' | 'control';

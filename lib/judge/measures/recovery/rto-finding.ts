@@ -78,7 +78,11 @@ export function rtoFinding(measured: Measured, all: readonly Outage[]): Finding 
     return { ...found, status: 'censored', atLeast: ms, note: notes.join('; ') };
   }
   const held = [...heldSteps(history, counted), ...playbooksIn(history, counted)];
-  const healedAt = failoverFault(history, workload, subject)?.until ?? Number.POSITIVE_INFINITY;
+  // Short pauses join the outages of all repetitions, even if each had a quick failover.
+  const { repeat } = history.header.schedule[injection.index] ?? {};
+  const isFlap = repeat !== undefined && repeat.upFor < history.header.stabilityMs;
+  const failover = isFlap ? undefined : failoverFault(history, workload, subject);
+  const healedAt = failover?.until ?? Number.POSITIVE_INFINITY;
   if (!outages.some(({ from, end }) => from.due <= healedAt && healedAt <= end))
     return { ...found, status: 'known', value: ms, note: [note, ...held].join('; ') };
   return {

@@ -140,7 +140,7 @@ function recoveryTimes(
       });
       return combine(new Map(found));
     },
-    [workload],
+    { workloads: [workload] },
   );
 }
 

@@ -1,3 +1,4 @@
+import { sum } from '../../../core/lists.ts';
 import { formatMs } from '../../../core/text/duration.ts';
 import { withLiveChanges } from '../../../history/event-log.ts';
 import type { History } from '../../../history/events.ts';
@@ -48,19 +49,27 @@ function lateHeal(finding: Finding, history: History): readonly Gap[] {
   if (finding.status !== 'known' || faultIndex === undefined) return [];
   const { header, events } = history;
   const planned = withLiveChanges(header, events).schedule[faultIndex];
-  const timeOf = (type: 'injected' | 'healed') =>
-    events.of(type).find((event) => event.index === faultIndex && event.step === step)?.t;
-  const [from, until] = [timeOf('injected'), timeOf('healed')];
   // A fault without a duration cannot be healed late.
   if (planned === undefined || planned.lastsMs === 0) return [];
-  if (from === undefined || until === undefined) return [];
   const { fault, lastsMs } = planned;
-  const lastedMs = until - from;
-  // An outage that began after the planned end was not waiting for the heal.
-  const waiting = finding.outages?.findLast((one) => one.isCounted && one.from < from + lastsMs);
-  const servedAfterMs = finding.outages ? (waiting?.until ?? from) - from : finding.value;
-  const waitedMs = Math.min(lastedMs, servedAfterMs) - lastsMs;
-  const because = `${fault} was planned to last ${formatMs(lastsMs)}, but lasted ${formatMs(lastedMs)} on this host`;
+  // A finding without a step is about all steps of its fault.
+  const injected = events
+    .of('injected')
+    .filter((one) => one.index === faultIndex && one.step === (step ?? one.step));
+  const heals = injected.flatMap(({ t: from, step: own }) => {
+    const until = events
+      .of('healed')
+      .find((one) => one.index === faultIndex && one.step === own)?.t;
+    if (until === undefined) return [];
+    const lastedMs = until - from;
+    // An outage that began after the planned end was not waiting for the heal.
+    const waiting = finding.outages?.findLast((one) => one.isCounted && one.from < from + lastsMs);
+    const servedAfterMs = finding.outages ? (waiting?.until ?? from) - from : finding.value;
+    return { lastedMs, waitedMs: Math.max(0, Math.min(lastedMs, servedAfterMs) - lastsMs) };
+  });
+  const waitedMs = sum(heals, (one) => one.waitedMs);
+  const lastedMs = Math.max(0, ...heals.map((one) => one.lastedMs));
+  const because = `${fault} was planned to last ${formatMs(lastsMs)}, but lasted ${heals.length > 1 ? 'up to ' : ''}${formatMs(lastedMs)} on this host`;
   return waitedMs > 0 ? [ofHost('late-heal', because, waitedMs)] : [];
 }
 

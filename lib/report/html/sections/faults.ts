@@ -3,8 +3,9 @@ import { nounFor } from '../../../core/text/wording.ts';
 import type { Proof } from '../../../history/format/fault-events.ts';
 import { placeOfResult, type StepResult } from '../../../history/step-result.ts';
 import type { Report } from '../../../judge/verdict/report.ts';
+import { describeRepeat } from '../../../model/scenario/schedule.ts';
 import { isStep } from '../../../model/scenario/step.ts';
-import { type FaultFacts, faultsOf } from '../../facts/faults.ts';
+import { entriesOf, type FaultFacts } from '../../facts/faults.ts';
 import { type FenceFacts, fencesOf } from '../../facts/fences.ts';
 import { whatWasDone } from '../../text/fault-sentence.ts';
 import { formatTime } from '../../text/format.ts';
@@ -15,7 +16,7 @@ import { formatLogs, selectLogs } from './logs.ts';
 
 /** Every fault with its target, its proofs, and the service logs around it. */
 export function faultSection(report: Report): Html {
-  const injections = faultsOf(report.history);
+  const injections = entriesOf(report.history);
   const hasSteps = report.history.header.setup ?? injections.find(({ fault }) => isStep(fault));
   const title = hasSteps ? 'Faults and steps' : nounFor(injections.length, 'Fault');
   return html`<section id="faults"><h2>${title}</h2>
@@ -72,7 +73,7 @@ function heading(injection: FaultFacts): string {
     : whatWasDone(injection);
 }
 
-function facts({ target, fault, settings, lastsMs, from, to }: FaultFacts): string {
+function facts({ target, fault, settings, lastsMs, repeat, from, to }: FaultFacts): string {
   const [what, began, ended] = isStep(fault)
     ? ['step', 'started', 'ended']
     : ['fault', 'injected', 'healed'];
@@ -81,7 +82,7 @@ function facts({ target, fault, settings, lastsMs, from, to }: FaultFacts): stri
     `target ${target}`,
     ...settingTexts(settings),
     from === undefined ? undefined : `${began} at ${formatTime(from)}`,
-    isStep(fault) ? undefined : `planned for ${formatMs(lastsMs)}`,
+    isStep(fault) ? undefined : `planned for ${formatMs(lastsMs)}${describeRepeat(repeat)}`,
     from === undefined || to === undefined ? undefined : `${ended} ${formatMs(to - from)} later`,
   ];
   return parts.filter((word) => word !== undefined).join(' · ');

@@ -64,6 +64,7 @@ function check(
   }
   const bound = bind(fault, injection.fault, name);
   checkAgainstTopology(injection, topology, name);
+  checkRepeat(injection, name);
   checkDataSystem(injection, topology, name);
   checkParts(bound, name, topology, faults);
   if (eventsOf(injection).some(isOfFile))
@@ -102,6 +103,22 @@ export function capabilitiesFor(
     // Throughputs are comparable only on the same kind of disk.
     ...(scenario.workloads?.some(({ closedLoop }) => closedLoop) ? (['disks'] as const) : []),
   ]);
+}
+
+/** Rejects a repetition that has no meaning. */
+function checkRepeat({ repeat, fault, until, target: { order } }: Injection, entry: string): void {
+  if (repeat === undefined) return;
+  const refuse = (wanted: string, found: string): never => {
+    throw new UsageError(`${entry}: expected \`repeat\` only with ${wanted}, found ${found}`, {
+      hint: 'Write one entry for each time instead. docs/scenarios.md describes `repeat`.',
+    });
+  };
+  if (isStep(fault.kind)) refuse('a fault', `the step ${fault.kind}`);
+  if (fault.lastsMs === 0) refuse('a fault that has a duration', `${fault.kind} without one`);
+  if (order.order !== 'together') refuse('a target without an order', order.order);
+  if (until === 'written') refuse('a fault that can end several times', '`until: written`');
+  if (fault.settings['services'] === 'stopped')
+    refuse('a fault after which the services run again', '`services: stopped`');
 }
 
 const hint = 'docs/data.md has examples.';

@@ -97,11 +97,12 @@ export async function injectAndHeal(
   options: InjectAndHealOptions,
 ): Promise<void> {
   const { run, seed, clock, timeline, recorder, progress, cluster, undo } = options;
-  const { target, fault: spec } = injection;
+  const { target, fault: spec, repeat } = injection;
   const place = step === undefined ? { index } : { index, step };
   const id = `${run}_${index}${step === undefined ? '' : `_${step}`}`;
-  const random = seededRandom(seed, `blow ${index} ${step ?? 0}`);
-  // Only the first machine of an order follows the event.
+  // Every repetition makes the same choices, so that it cuts the same links.
+  const random = seededRandom(seed, `blow ${index} ${repeat ? 0 : (step ?? 0)}`);
+  // Only the first step follows the event.
   const seen = step ? undefined : options.seen;
   const scope = scopeOf(fault, target);
   const found = contextOf({ ...target, ...fault }, chosen, {
@@ -127,9 +128,8 @@ export async function injectAndHeal(
     ...(scope.service === undefined ? {} : { services: serviceNames }),
     ...(scope.note === undefined ? {} : { note: scope.note }),
     ...recordedAbsent(options.roster),
-    // Record the serving nodes only for a fault without steps, because the load moves from one step
-    // to the next.
-    ...(step === undefined && recordedServing(options.serving)),
+    // The load moves from one step to the next, and a rolling fault is meant to hit idle nodes too.
+    ...(step === (repeat ? 0 : undefined) && recordedServing(options.serving)),
     ...(isForReplicas(target) && { isForReplicas: true }),
   };
   recorder.record(entry);
@@ -215,6 +215,8 @@ export async function injectAndHeal(
   const prove = () => proofsOrFailure(() => active.proveHealed());
   const proofs = [...(await (options.fencing?.undisturbed(prove) ?? prove()))];
   recorder.record({ t: healedAt, type: 'healed', ...place, orderedAt, proofs });
+  // The next repetition keeps its time, even if a service is still starting.
+  if (repeat !== undefined && step !== undefined && step + 1 < repeat.times) return;
   const isIdle = options.hasRunbook ? options.isIdle : undefined;
   await allAfterSettled(
     context.services.map(async (service) => {

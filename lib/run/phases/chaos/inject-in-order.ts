@@ -1,5 +1,6 @@
 import type { Recorder } from '../../../history/history.ts';
 import { anyFailed } from '../../../history/step-result.ts';
+import type { Repeat } from '../../../model/scenario/schedule.ts';
 import { machinesFor, resolveTarget, type Target } from '../../../model/scenario/target.ts';
 import { awaitEvent } from './await-event.ts';
 import type { CheckedFault } from './check-schedule.ts';
@@ -55,6 +56,9 @@ export async function injectInOrder(
   const { order } = checked.injection.target;
   if (order.order === 'together') {
     const [chosen = []] = steps;
+    const { repeat } = checked.injection;
+    if (repeat !== undefined && chosen.length > 0)
+      return injectRepeatedly(checked, { ...repeat, index, chosen }, options);
     return injectAndHeal(checked, { index, step: undefined, chosen }, options);
   }
   if (steps.length === 0)
@@ -84,6 +88,40 @@ export async function injectInOrder(
     }
   }
   await Promise.all(running);
+}
+
+/**
+ * A fault takes effect after its first checks, so it begins that much early. The limit keeps a slow
+ * first check from shortening the pause.
+ */
+const MOST_LEAD_MS = 100;
+
+/** Runs each repetition as a step. It ends early if one is not proven, because the run then cannot pass. */
+async function injectRepeatedly(
+  checked: CheckedFault,
+  { times, upFor, ...place }: Repeat & { readonly index: number; readonly chosen: Steps[number] },
+  options: InjectAndHealOptions,
+): Promise<void> {
+  const { timeline, healSignal } = options;
+  const { tick: _, ...withoutTick } = checked.injection;
+  let [begunAt, leadMs, healedAt, isProven] = [0, 0, 0, true];
+  const recorder: Recorder = {
+    record: (event) => {
+      options.recorder.record(event);
+      if (event.type === 'injection') begunAt = event.t;
+      if (event.type === 'injected') leadMs = (event.orderedAt ?? event.t) - begunAt;
+      if (event.type === 'healed') healedAt = event.t;
+      if (event.type === 'injected' || event.type === 'healed')
+        isProven &&= event.proofs.every(({ holds }) => holds);
+    },
+  };
+  await injectAndHeal(checked, { ...place, step: 0 }, { ...options, recorder });
+  for (let step = 1; step < times && isProven; step += 1) {
+    await untilHealDue(healedAt + upFor - Math.min(leadMs, MOST_LEAD_MS) - timeline.now(), options);
+    if (healSignal?.aborted === true) return;
+    const again = { ...checked, injection: withoutTick };
+    await injectAndHeal(again, { ...place, step }, { ...options, recorder });
+  }
 }
 
 /**

@@ -3,6 +3,7 @@ import { topologies } from '../../../clusters/built-in/index.ts';
 import { duration, parseDuration } from '../../../core/schema/duration.ts';
 import { faults, steps } from '../../../faults/index.ts';
 import { eventFields, hasOneKind } from '../../../model/scenario/node-event.ts';
+import { repeatSchema } from '../../../model/scenario/schedule.ts';
 import { isUntargeted } from '../../../model/scenario/step.ts';
 import { workloads } from '../../../workloads/index.ts';
 import { assertionSchema } from './assertion.ts';
@@ -99,6 +100,9 @@ export const scheduleEntrySchema = z
       .describe(
         'Heals the fault as soon as clients have noticed it and are served again, or as soon as the next write step has ended. Its duration is then the limit.',
       ),
+    repeat: repeatSchema
+      .optional()
+      .describe('Injects the fault several times into the same machines, as with a flapping link.'),
     step: stepSchema.optional().describe('Instead of a fault: the step to perform.'),
     target: targetSchema
       .optional()

@@ -21,13 +21,16 @@ import { targetEntryOf, targetOf } from './target.ts';
 
 /** Builds a scheduled fault from its entry in a scenario file. */
 export function injectionOfEntry(
-  entry: Pick<ScheduleEntry, 'at' | 'withinMs' | 'jitterMs' | 'tick' | 'event' | 'until'>,
+  entry: Pick<
+    ScheduleEntry,
+    'at' | 'withinMs' | 'jitterMs' | 'tick' | 'event' | 'until' | 'repeat'
+  >,
   fault: FaultSpec,
   target: Target,
 ): Injection {
-  const { at: when, withinMs, jitterMs, tick, until } = entry;
+  const { at: when, withinMs, jitterMs, tick, until, repeat } = entry;
   const event = entry.event && eventOf(entry.event);
-  const moment = { tick, event, until, ...(jitterMs === undefined ? {} : { jitterMs }) };
+  const moment = { tick, event, until, repeat, ...(jitterMs === undefined ? {} : { jitterMs }) };
   if (typeof when === 'number') return at(when, fault, target, moment);
   if (when === WITH_PREVIOUS) return withPrevious(fault, target, moment);
   const delayMs = delayOf(when);
@@ -47,7 +50,7 @@ const eventEntryOf = ({ on, ...event }: AwaitedEvent): ScheduleEntry['event'] =>
 
 /** Converts a scheduled fault to its entry in a scenario file, omitting defaults. */
 export function scheduleEntryOf(injection: Injection, named: Named): ScheduleEntry {
-  const { when, jitterMs, tick, until, fault, target } = injection;
+  const { when, jitterMs, tick, until, repeat, fault, target } = injection;
   const time = timeOf(when);
   const event = injection.event && eventEntryOf(injection.event);
   const usual = injectionOfEntry({ at: time, event }, fault, target);
@@ -61,6 +64,7 @@ export function scheduleEntryOf(injection: Injection, named: Named): ScheduleEnt
     ...(event && { event }),
     ...(isStep(fault.kind) ? { step: named } : { fault: named }),
     ...(until && { until }),
+    ...(repeat && { repeat }),
     ...(!isUntargeted(fault.kind) && { target: targetEntryOf(target) }),
   };
 }
