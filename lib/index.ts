@@ -47,6 +47,7 @@ export { twemproxy } from './clusters/built-in/twemproxy/topology.ts';
 export { fixtureFolder } from './core/package-folder.ts';
 export { milliseconds, seconds } from './core/text/duration.ts';
 export { diskError } from './faults/disk/error.ts';
+export { fileDamage } from './faults/disk/file-damage.ts';
 export { diskFull } from './faults/disk/full.ts';
 export { diskReadOnly } from './faults/disk/read-only.ts';
 export { diskSlow } from './faults/disk/slow.ts';

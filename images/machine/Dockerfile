@@ -36,7 +36,7 @@ RUN apt-get update \
  && cd / && apt-get purge -y --auto-remove -o APT::AutoRemove::SuggestsImportant=false \
       gcc libc6-dev libnftables-dev libfuse3-dev libseccomp-dev \
  && rm -rf /source /var/lib/apt/lists/* /var/cache/apt
-COPY rack probe guest/ /usr/local/bin/
+COPY rack probe data-files guest/ /usr/local/bin/
 
 ENTRYPOINT ["tini", "--"]
 CMD ["sleep", "infinity"]

@@ -207,6 +207,7 @@ const EVERY_FAULT = {
   'power-cycle': { offFor },
   reboot: { offFor },
   'disk-wipe': { offFor },
+  'file-damage': { damage: 'older-copy', offFor },
   replace: { offFor },
 };
 

@@ -1,5 +1,6 @@
 import type { AnyFault } from '../model/scenario/fault.ts';
 import { diskErrorFault } from './disk/error.ts';
+import { fileDamageFault } from './disk/file-damage.ts';
 import { diskFullFault } from './disk/full.ts';
 import { diskReadOnlyFault } from './disk/read-only.ts';
 import { diskSlowFault } from './disk/slow.ts';
@@ -63,6 +64,7 @@ export const faults: readonly AnyFault[] = [
   diskStallFault,
   diskErrorFault,
   diskWipeFault,
+  fileDamageFault,
   cpuStarveFault,
   memorySqueezeFault,
   noneFault,

@@ -247,7 +247,7 @@ export const resultsSchema = z
       ),
     down: z
       .array(
-        downSchema.extend({
+        downSchema.omit({ rejectedBy: true }).extend({
           after: z
             .enum(['faults', 'restart'])
             .describe('Whether it stayed down after the faults or after the final restart.'),

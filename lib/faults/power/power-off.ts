@@ -1,6 +1,6 @@
 import { allAfterSettled } from '../../core/async/all-after-settled.ts';
 import type { Proof } from '../../history/format/fault-events.ts';
-import type { Instant } from '../../history/instant.ts';
+import { firstInstant, type Instant } from '../../history/instant.ts';
 import { type Direction, directionKey } from '../../history/links.ts';
 import type { MachineWith } from '../../model/cluster/parts.ts';
 import type { ActiveFault, FaultContext } from '../../model/scenario/fault.ts';
@@ -62,6 +62,12 @@ export async function powerOffWithProofs(
     ],
   };
 }
+
+/** Shuts the targets down cleanly. */
+export const shutDownWithProofs = (context: FaultContext<'power'>): Promise<ActiveFault> =>
+  powerOffWithProofs(context, async () =>
+    firstInstant(await allAfterSettled(context.machines.map(({ power }) => power.shutDown()))),
+  );
 
 /** Cuts the power of the targets, and then changes their disks. `change` returns its proofs. */
 export async function whilePowerIsCut(

@@ -2,9 +2,8 @@ import { z } from 'zod';
 import { allAfterSettled } from '../../core/async/all-after-settled.ts';
 import { duration } from '../../core/schema/duration.ts';
 import { recipe } from '../../core/schema/recipe.ts';
-import { firstInstant } from '../../history/instant.ts';
 import { type FaultSpec, fault } from '../../model/scenario/fault.ts';
-import { powerOffWithProofs } from './power-off.ts';
+import { shutDownWithProofs } from './power-off.ts';
 
 /** Shuts every machine of the target down cleanly, and starts it again after `offFor` ms. */
 export const reboot = recipe({
@@ -20,10 +19,7 @@ export const rebootFault = fault({
   affects: 'machines',
   needs: ['network-rules', 'socket-destroy', 'disks', 'power'],
   settings: z.strictObject({}),
-  inject: (context) =>
-    powerOffWithProofs(context, async () =>
-      firstInstant(await allAfterSettled(context.machines.map(({ power }) => power.shutDown()))),
-    ),
+  inject: shutDownWithProofs,
   heal: async ({ machines }) => {
     await allAfterSettled(machines.map((machine) => machine.power.restore()));
   },

@@ -25,6 +25,10 @@ const proof = z.object({
     .object({ from: z.string(), to: z.string() })
     .optional()
     .describe('The direction of a link, if the proof is that it is cut.'),
+  damaged: z
+    .object({ file: z.string(), services: z.array(z.string()) })
+    .optional()
+    .describe('The file that was damaged, and the services that use it, as machine/service.'),
   remedy: z
     .string()
     .optional()

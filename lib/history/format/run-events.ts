@@ -73,6 +73,10 @@ export const downSchema = z.object({
     .literal(true)
     .optional()
     .describe('Set if its settings show that it will not return to its cluster by itself.'),
+  rejectedBy: z
+    .string()
+    .optional()
+    .describe('Its system, if a file of its node was damaged. It may then stay down.'),
   sinceMs: z.number().describe('When it went down, in ms since the run began.'),
   lastLines: z.array(z.string()).describe('The last lines of its log.'),
 });

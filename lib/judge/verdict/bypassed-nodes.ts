@@ -13,6 +13,7 @@ export const SWITCHES_OFF = [
   'reboot',
   'replace',
   'disk-wipe',
+  'file-damage',
 ];
 
 /**

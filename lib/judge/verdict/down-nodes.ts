@@ -15,11 +15,23 @@ export interface DownNode extends DownService {
   readonly evidence: number;
 }
 
-/** Every service that did not come back. One that was down both before and after the final restart is listed once. */
-export function downNodesIn(
+/** Every service that did not come back, although it had to. */
+export const downNodesIn = (
   history: History,
   counts: (node: DownNode) => boolean = () => true,
-): readonly DownNode[] {
+): readonly DownNode[] => nodesIn(history, (node) => !node.rejectedBy && counts(node));
+
+/** The services that did not come back after a file of their node was damaged. They need not. */
+export const rejectedNodesIn = (history: History): readonly DownNode[] =>
+  nodesIn(history, ({ rejectedBy }) => rejectedBy !== undefined);
+
+/** Whether the run left out its final restart, because a rejected node was down before it. */
+export const skipsRestart = ({ events }: History): boolean =>
+  events.of('phase').some(({ down }) => down?.some(({ rejectedBy }) => rejectedBy)) ||
+  events.of('end').some(({ down }) => down?.some((one) => one.rejectedBy && one.afterLoad));
+
+/** A service that was down both before and after the final restart is listed once. */
+function nodesIn(history: History, counts: (node: DownNode) => boolean): readonly DownNode[] {
   const { events } = history;
   const all = [...events.recorded('phase'), ...events.recorded('end')]
     .flatMap(({ event: { type, t, down = [] }, position }) =>
@@ -194,3 +206,9 @@ export function unreadableMachinesIn(history: History): readonly string[] {
     down.includes(machine),
   );
 }
+
+/** The machines whose data in a system may be left unread: those, and the ones that it has rejected. */
+export const excusedMachinesIn = (history: History, system: string): readonly string[] => [
+  ...unreadableMachinesIn(history),
+  ...rejectedNodesIn(history).flatMap((one) => (one.rejectedBy === system ? one.machine : [])),
+];

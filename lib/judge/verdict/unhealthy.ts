@@ -4,7 +4,7 @@ import { loadEndOf } from '../../history/events.ts';
 import type { Restart, Unhealthy } from '../../history/format/run-events.ts';
 import { repairsOf } from '../../history/harness-log.ts';
 import { isExcepted } from '../../model/cluster/health-check.ts';
-import { downNodesIn, nameOf } from './down-nodes.ts';
+import { downNodesIn, nameOf, rejectedNodesIn } from './down-nodes.ts';
 
 /** Something that is not healthy at the end. */
 export interface UnhealthyPart extends Omit<Unhealthy, 'lacks'> {
@@ -14,7 +14,9 @@ export interface UnhealthyPart extends Omit<Unhealthy, 'lacks'> {
 
 /** What is not healthy at the end, except the services that are down and what cannot be healthy without them. */
 export function unhealthyPartsIn(history: History): readonly UnhealthyPart[] {
-  const down = downNodesIn(history, ({ after }) => after === 'faults').map(nameOf);
+  const down = [...downNodesIn(history), ...rejectedNodesIn(history)]
+    .filter(({ after }) => after === 'faults')
+    .map(nameOf);
   const checked = history.events
     .of('phase')
     .flatMap(({ unhealthy = [] }) => unhealthy)

@@ -42,10 +42,54 @@ export interface DiskProbeResult {
   readonly tookMs: number;
 }
 
+/** A regular file in a data folder. If several services see it, it is listed for each. */
+export interface DataFile {
+  /** Unique on its machine. */
+  readonly id: string;
+  readonly service: string;
+  /** As that service sees it. */
+  readonly path: string;
+  readonly bytes: number;
+  /** In ms of wall time. */
+  readonly modifiedAt: number;
+  /** Whether it was written during the run. */
+  readonly isWritten: boolean;
+}
+
+export interface FileContents {
+  readonly bytes: number;
+  /** Its length without the zeroes at its end. */
+  readonly usedBytes: number;
+  readonly sha256: string;
+  /** The bytes at the requested offsets. */
+  readonly values: readonly number[];
+}
+
+/** Flips bits, cuts a file off after so many bytes, or replaces it with its kept copy. */
+export type FileChange =
+  | { readonly flips: readonly { readonly offset: number; readonly bit: number }[] }
+  | { readonly bytes: number }
+  | { readonly older: true };
+
+/** The single files of a machine's data. Only `change` needs its services to be stopped. */
+export interface DataFiles {
+  /** In an order that depends only on their names. Symbolic links are left out. */
+  list(): Promise<readonly DataFile[]>;
+  /** Copies these files to a place outside the machine, and discards the earlier copies. */
+  keep(ids: readonly string[]): Promise<void>;
+  /** Reads a file, or its kept copy. Resolves to undefined if there is none. */
+  read(
+    id: string,
+    how?: { readonly offsets?: readonly number[]; readonly kept?: true },
+  ): Promise<FileContents | undefined>;
+  change(id: string, change: FileChange): Promise<void>;
+}
+
 /** The data that a machine's services keep on its disk. They must not run while it is changed. */
 export interface MachineData {
   /** The volumes with the data, in the order of the services. */
   readonly volumes: readonly string[];
+  readonly files: DataFiles;
   /** Whether any file that the services have written during the run is there. */
   exists(): Promise<boolean>;
   erase(): Promise<void>;

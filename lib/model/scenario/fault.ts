@@ -82,7 +82,7 @@ export interface FaultContext<N extends Need = never> extends HealContext<N> {
   readonly bringIn?: BringIn | undefined;
   /** The service that the target names. */
   readonly service?: string | undefined;
-  /** Aborts when a step must end early. */
+  /** Aborts when a step or a wait must end early. */
   readonly signal?: AbortSignal | undefined;
 }
 

@@ -84,6 +84,9 @@ export async function dockerMachine(
         docker,
         disk,
         volumes: disk.volumes,
+        places: options.plan.services
+          .flatMap(({ name, data }) => data.map((path) => ({ service: name, path })))
+          .map((place, index) => ({ ...place, at: `${disk.volumes[index]}` })),
         image: options.imageOf('machine'),
         labels: marked,
         afterErase: async () => {

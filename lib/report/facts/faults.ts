@@ -10,6 +10,7 @@ import { uncheckedNotes } from '../../judge/verdict/unhealthy.ts';
 import type { Repeat } from '../../model/scenario/schedule.ts';
 import { entryName, isStep } from '../../model/scenario/step.ts';
 import { faultPhrases } from '../text/wording.ts';
+import { damageNotes } from './damaged-files.ts';
 import { restartNotes } from './restarts.ts';
 
 /** A scheduled fault, with everything that the history records about it. */
@@ -101,6 +102,7 @@ const clusterNotes = (history: History): readonly string[] => [
 
 /** The notes on a run's cluster and on its faults, each once. */
 export const runNotes = (history: History): readonly string[] => [
+  ...damageNotes(history),
   ...uncheckedNotes(history),
   ...clusterNotes(history),
   ...new Set(history.events.of('injection').flatMap(({ note }) => note ?? [])),

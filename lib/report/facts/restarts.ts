@@ -16,6 +16,7 @@ const ENDING: readonly string[] = [
   'reboot',
   'replace',
   'disk-wipe',
+  'file-damage',
   'disk-error',
   'disk-read-only',
 ];

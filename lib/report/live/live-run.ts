@@ -158,6 +158,7 @@ export const powerFaults: ReadonlySet<string> = new Set([
   'power-cycle',
   'reboot',
   'disk-wipe',
+  'file-damage',
   'replace',
 ]);
 

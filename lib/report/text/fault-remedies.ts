@@ -40,6 +40,7 @@ export const FAULT_REMEDIES: Readonly<Record<string, string>> = {
   'disk-stall': DISK,
   'disk-error': DISK,
   'disk-wipe': `Target a machine that has written data in this run. ${POWER}`,
+  'file-damage': POWER,
   'cpu-starve': 'Choose a smaller `cpus`, or run on a host with idle CPUs.',
   'memory-squeeze': 'Choose a `memoryMiB` below the limit that the service has already.',
   none: PROCESS,

@@ -57,6 +57,6 @@ export function lasted(facts: FaultFacts): string {
   const ms = Math.min(lastsMs, to - from);
   if (backEveryMs && extent.machines.length > 1)
     return ` for ${formatMs(ms)} to ${formatMs(ms + (extent.machines.length - 1) * backEveryMs)}`;
-  if (fault === 'replace' || fault === 'disk-wipe') return ` in ${formatMs(to - from)}`;
+  if (['replace', 'disk-wipe', 'file-damage'].includes(fault)) return ` in ${formatMs(to - from)}`;
   return ms === 0 ? '' : ` for ${formatMs(ms)}`;
 }

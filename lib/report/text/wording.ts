@@ -46,6 +46,7 @@ const faults: Readonly<Record<string, FaultPhrases>> = {
   },
   replace: { noun: 'replaced machine', done: passive('replaced') },
   'disk-wipe': { noun: 'wiped disk', done: had('disk wiped') },
+  'file-damage': { noun: 'damaged file', done: passive('rebooted with a damaged file') },
   exec: { noun: 'command', done: (names) => `A command ran on ${listed(names)}` },
   wait: { noun: 'wait', done: (names) => `The runbook waited for ${listed(names)}` },
   load: { noun: 'load change', done: (names) => `The load changed for ${listed(names)}` },

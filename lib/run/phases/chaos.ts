@@ -9,6 +9,7 @@ import type { Baseline } from './baseline.ts';
 import { enterPhase, type RunContext } from './context.ts';
 import type { Stage } from './driver.ts';
 import { awaitChecks, unlessStoppedOnPurpose } from './end/health-checks.ts';
+import { noteDamage } from './end/rejected.ts';
 import type { FormedCluster } from './form.ts';
 import { awaitHealthy, healthyForMs, PATIENCE } from './health.ts';
 import { loadsOn } from './load/loads.ts';
@@ -41,6 +42,7 @@ export async function chaos(
       if (event.type === 'injection' && event.fault !== 'none' && !isStep(event.fault))
         faults.add(event.index);
       if (event.type === 'healed' && faults.has(event.index)) healedAt = clock.now();
+      noteDamage(event, formed.damaged);
       context.recorder.record(event);
     },
   };

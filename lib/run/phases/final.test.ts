@@ -101,6 +101,7 @@ async function ended({
       cluster: { machines },
       data: { isIn: () => false, check: silent, checkBeforeRebuild: silent },
       systems: [{ system, machines }],
+      damaged: new Set(),
       expectedServices,
       stopRecordingLogs: silent,
       ...formed,

@@ -11,6 +11,7 @@ import { partsOf, type Topology } from '../../model/scenario/topology.ts';
 import { isCached } from '../../model/scenario/workload.ts';
 import { enterPhase, type RunContext } from './context.ts';
 import { type FinalOptions, readEveryNode } from './end/final-reads.ts';
+import { lacksOnlyRejected } from './end/rejected.ts';
 import { repairSystems, restartEverything, startDownServices } from './end/restarts.ts';
 import { downAfterLoad } from './end/watch.ts';
 import type { FormedCluster } from './form.ts';
@@ -56,9 +57,12 @@ export async function final(
   // The health of a user's deployment is still judged, and its own timeouts expire if it gets little CPU time.
   if (!formed.isUsersDeployment) await yieldCpus(formed.cluster);
   const readAgain = await readData(context, formed, load, recovery);
-  const late = isWhole ? await downAfterLoad(context, formed, load) : [];
+  const late =
+    isWhole || lacksOnlyRejected(recovery) ? await downAfterLoad(context, formed, load) : [];
   const watchedUntil = context.timeline.now();
-  const down = [...late, ...((await readAgain?.()) ?? [])];
+  // A system cannot be formed again without its rejected node.
+  const canRestart = [...recovery.down, ...late].every(({ rejectedBy }) => !rejectedBy);
+  const down = [...late, ...((canRestart ? await readAgain?.() : undefined) ?? [])];
   const nodesOff = recovery.isHealthy ? await checkLoadNeedsNodes(context, formed, load) : [];
   return {
     ...(recovery.isHealthy && { watchedUntil }),
@@ -67,7 +71,7 @@ export async function final(
   };
 }
 
-const BOOTING: readonly string[] = ['power-cycle', 'reboot', 'replace', 'disk-wipe'];
+const BOOTING: readonly string[] = ['power-cycle', 'reboot', 'replace', 'disk-wipe', 'file-damage'];
 
 /**
  * A note on what in the run itself may explain why the cluster did not recover. The verdict quotes
@@ -92,10 +96,12 @@ function ownCauses(
  */
 async function readData(
   context: RunContext,
-  { cluster, systems, fencing, expectedServices, isUsersDeployment, data }: FormedCluster,
+  formed: FormedCluster,
   { loadController: { loads }, observers }: RunningLoad,
-  { isHealthy, down }: Recovery,
+  recovery: Recovery,
 ): Promise<(() => Promise<readonly DownService[]>) | undefined> {
+  const { cluster, systems, fencing, expectedServices, isUsersDeployment, data } = formed;
+  const { isHealthy, down } = recovery;
   const hasData = systems.some(({ system }) => data.isIn(system.name));
   if (!hasData && loads.every(({ dataModel }) => dataModel.readAll === undefined)) return undefined;
   // If no service came back, the cluster gets no extra time on a busy host.
@@ -108,8 +114,11 @@ async function readData(
       data.isIn(system) ||
       loads.some(({ workload }) => workload.system === system),
   );
-  if (isUsersDeployment) await startDownServices(new Map(needed), options);
-  if (!isHealthy) await repairSystems(options);
+  // A rejected node is left as it is. An operator's start could bring its damage into the cluster.
+  if (!lacksOnlyRejected(recovery)) {
+    if (isUsersDeployment) await startDownServices(new Map(needed), options);
+    if (!isHealthy) await repairSystems(options);
+  }
   await readEveryNode('live', options);
   await data.check('live');
   if (isUsersDeployment || cluster.borrowed) return undefined;
@@ -118,6 +127,7 @@ async function readData(
       ...options,
       observers,
       fencing,
+      formed,
     });
     await readEveryNode('restarted', options);
     await data.check('restarted');

@@ -40,6 +40,8 @@ export interface FormedCluster extends ProvisionedCluster, AsyncDisposable {
   readonly firstServices: readonly Service[];
   /** The services that must run at the end. Faults and steps may change them. */
   readonly expectedServices: FaultContext['expectedServices'];
+  /** The services that have had a file damaged, as `machine/service`. */
+  readonly damaged: Set<string>;
 }
 
 /**
@@ -77,6 +79,7 @@ export async function form(context: RunContext): Promise<FormedCluster | undefin
     settings,
     firstServices: [...expectedServices.keys()],
     expectedServices,
+    damaged: new Set(),
     [Symbol.asyncDispose]: () => cleanUp.disposeAsync(),
   };
 }

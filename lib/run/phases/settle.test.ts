@@ -42,6 +42,7 @@ async function settled({
     ]),
   );
   const formed: unknown = {
+    damaged: new Set(),
     expectedServices,
     isUsersDeployment,
     firstServices: [],

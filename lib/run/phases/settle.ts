@@ -16,6 +16,7 @@ import {
   failedUnderLoad,
   unlessStoppedOnPurpose,
 } from './end/health-checks.ts';
+import { type DamagedCluster, rejectionOf } from './end/rejected.ts';
 import { watchUnderLoad } from './end/watch.ts';
 import type { FormedCluster } from './form.ts';
 import { awaitHealthy, healthyForMs, PATIENCE } from './health.ts';
@@ -53,7 +54,7 @@ export async function settle(
     return steady;
   };
   const findDown = (): Promise<Recovery['down']> =>
-    downAmong(expectedServices, { clock, timeline, fencing, observers: load.observers });
+    downAmong(expectedServices, { clock, timeline, fencing, formed, observers: load.observers });
 
   let isHealthy = await becomesHealthy();
   // The cluster may not have noticed a short last fault yet, and a heal can cause an outage of its own.
@@ -74,8 +75,13 @@ export async function settle(
   const { failed, hasImproved } = await awaitChecks(checks, wait, context);
   if (isHealthy || hasStarted || hasImproved) isHealthy = await becomesHealthy();
 
-  const mayPass = unlessStoppedOnPurpose(underLoad, formed).every(({ name }) =>
-    isExcepted(name, exceptionsOf(context.scenario)),
+  const rejected = (formed.damaged.size > 0 ? await findDown() : []).filter(
+    (one) => one.rejectedBy,
+  );
+  const mayPass = unlessStoppedOnPurpose(underLoad, formed).every(
+    ({ name, needs }) =>
+      isExcepted(name, exceptionsOf(context.scenario)) ||
+      rejected.some((one) => needs.includes(pathOf(one))),
   );
   if (mayPass && (await watchUnderLoad(context, formed, load))) isHealthy = await becomesHealthy();
 
@@ -89,9 +95,13 @@ export async function settle(
     down = await findDown();
   }
   // A node that is only slow might not fail the run, so look for crash loops in spite of it.
-  if (isUsersDeployment && down.every(({ state }) => state !== 'exited')) {
+  if (
+    isUsersDeployment &&
+    down.every(({ state, rejectedBy }) => rejectedBy || state !== 'exited')
+  ) {
     const crashLoops = await crashLoopsAmong([...expectedServices.keys()], {
       ...context,
+      formed,
       watchMs: timing.watchMs,
     });
     // A service may have exited once more meanwhile.
@@ -132,6 +142,7 @@ interface CrashLoopOptions {
   readonly clock: Clock;
   readonly timeline: Timeline;
   readonly progress: Progress;
+  readonly formed?: DamagedCluster;
   /** A service that has exited must stay up for at least this long. */
   readonly watchMs?: number | undefined;
   readonly signal?: AbortSignal | undefined;
@@ -158,7 +169,7 @@ export const crashLoopsAmong = async (
 
 async function watch(
   service: Service,
-  { clock, timeline, progress, signal, watchMs = 0 }: CrashLoopOptions,
+  { clock, timeline, progress, signal, formed, watchMs = 0 }: CrashLoopOptions,
 ): Promise<readonly DownService[]> {
   const { machine, name, port } = service;
   const { lastExit: first } = await service.state();
@@ -182,6 +193,7 @@ async function watch(
       state: 'exited',
       exitCode: last.code,
       crashLoop: true,
+      ...rejectionOf(service, formed),
       sinceMs: timeline.at(first.at),
       lastLines,
     },

@@ -36,6 +36,10 @@ const settings: Readonly<Record<string, fc.Arbitrary<object>>> = {
   ),
   reboot: fc.record({ offFor: duration }),
   'disk-wipe': fc.record({ offFor: duration, services: fc.constantFrom('started', 'stopped') }),
+  'file-damage': fc.record({
+    damage: fc.constantFrom('flipped-bits', 'cut-off-end', 'older-copy'),
+    offFor: duration,
+  }),
   replace: fc.record(
     { offFor: duration, address: fc.constantFrom('same', 'new'), disk: fc.constant('moved') },
     { requiredKeys: ['offFor'] },

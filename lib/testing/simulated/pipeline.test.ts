@@ -1,6 +1,7 @@
 import { expect, test } from 'vitest';
 import { seconds } from '../../core/text/duration.ts';
 import { diskError } from '../../faults/disk/error.ts';
+import { fileDamage } from '../../faults/disk/file-damage.ts';
 import { diskFull } from '../../faults/disk/full.ts';
 import { diskReadOnly } from '../../faults/disk/read-only.ts';
 import { diskSlow } from '../../faults/disk/slow.ts';
@@ -291,6 +292,9 @@ const everyFault: readonly (readonly [string, FaultSpec, Target])[] = [
   ['dns: nxdomain', dns({ ...ms, answer: 'nxdomain' }), one()],
   ['dns: old address', dns({ ...ms, answer: 'old-address' }), all()],
   ['disk-wipe', diskWipe({ offFor: seconds(5) }), one()],
+  ['file-damage: bits', fileDamage({ damage: 'flipped-bits', offFor: seconds(5) }), one()],
+  ['file-damage: end', fileDamage({ damage: 'cut-off-end', offFor: seconds(5) }), one()],
+  ['file-damage: copy', fileDamage({ damage: 'older-copy', offFor: seconds(5) }), one()],
   ['replace', replace({ offFor: seconds(5), hostname: 'toy-4', address: 'new' }), one()],
   ['clock-skew: jump', clockSkew({ ...ms, jumpMs: -60_000 }), one()],
   ['clock-skew: drift', clockSkew({ ...ms, drift: 0.2 }), one()],

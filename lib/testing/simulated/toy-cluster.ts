@@ -33,6 +33,11 @@ export interface ToySettings {
   readonly stops: 'when-asked' | 'when-killed';
   /** What a node does at every start after its first. With `ignored`, the harness fails to start it. */
   readonly restarts: 'sound' | 'exits' | 'hangs' | 'ignored';
+  /**
+   * What a node does at a start with a damaged file. `repairs` copies the primary's data. `serves`
+   * keeps its own. `spreads` gives it to all nodes, and `poisons` makes the primary exit.
+   */
+  readonly damage: 'repairs' | 'exits' | 'hangs' | 'serves' | 'spreads' | 'poisons';
   /** `elsewhere` stores data outside the machine's disk, so disk faults do not affect it. */
   readonly data: 'on-disk' | 'elsewhere';
   /** `ignored` makes every fault a no-op. */
@@ -51,6 +56,7 @@ export const healthySettings: ToySettings = {
   start: 'sound',
   stops: 'when-asked',
   restarts: 'sound',
+  damage: 'repairs',
   data: 'on-disk',
   faults: 'done',
 };
@@ -67,6 +73,7 @@ export interface ToyNode {
   readonly lines: string[];
   /** On disk: survives a process crash. */
   elements: Set<number>;
+  isDamaged: boolean;
   readonly deathListeners: Set<() => void>;
 }
 
@@ -104,6 +111,7 @@ export class ToyCluster {
       reportsPrimary: false,
       lines: [],
       elements: new Set<number>(),
+      isDamaged: false,
       deathListeners: new Set(),
     }));
   }
@@ -121,7 +129,8 @@ export class ToyCluster {
    * is elected.
    */
   start(node: ToyNode): void {
-    const how = node.startedAt === undefined ? 'sound' : this.dials.restarts;
+    const later = node.isDamaged ? this.dials.damage : this.dials.restarts;
+    const how = node.startedAt === undefined ? 'sound' : later;
     if (how === 'ignored') return;
     this.#lastPid += 1;
     Object.assign(node, { pid: this.#lastPid, startedAt: this.#clock.wallTime() });
@@ -138,6 +147,10 @@ export class ToyCluster {
     node.running = true;
     this.#clock.alarm(SAVES_AFTER_MS, () => this.#saveState(node));
     const { primary } = this;
+    node.isDamaged = how === 'serves';
+    if (how === 'serves') return;
+    if (how === 'spreads') for (const one of this.running) one.elements = new Set(node.elements);
+    if (how === 'poisons' && primary) this.#clock.alarm(WRITE_MS, () => this.#die(primary, 1));
     if (primary !== undefined) node.elements = new Set(primary.elements);
     else if (this.running.length === this.nodes.length && this.#mayLead()) {
       this.#lead(fullest(this.running));

@@ -1,5 +1,6 @@
 import type { Clock } from '../../core/async/clock.ts';
 import {
+  type DataFiles,
   type DiskBehaviour,
   type DiskProbeResult,
   type MachineDisk,
@@ -11,6 +12,7 @@ import type { Identity, Machine, Skew } from '../../model/cluster/machine.ts';
 import type { DnsFailure, MachineNames } from '../../model/cluster/network.ts';
 import type { DeathWatch, Limits, Service } from '../../model/cluster/service.ts';
 import type { ToyCluster, ToyNode } from './toy-cluster.ts';
+import { toyFiles } from './toy-files.ts';
 import type { ToyNetwork } from './toy-network.ts';
 
 const POWER = 'power';
@@ -29,7 +31,7 @@ export interface ToyMachineOptions {
 /** A simulated machine around a toy node. It supports every fault. */
 export function toyMachine({ node, cluster, clock, air, faults }: ToyMachineOptions): Machine {
   const network = air.networkOf(node.name, faults);
-  const disk = toyDisk(faults);
+  const disk = toyDisk(faults, toyFiles(node, faults, clock));
   const clockOf = toyClock(clock);
   let powered = true;
   let runsWithPower = false;
@@ -241,7 +243,7 @@ interface ToyDisk extends MachineDisk {
   remount(): void;
 }
 
-function toyDisk(faults: 'done' | 'ignored'): ToyDisk {
+function toyDisk(faults: 'done' | 'ignored', files: DataFiles): ToyDisk {
   let dials: DiskBehaviour = workingDisk;
   let hasData = true;
   let full = false;
@@ -259,6 +261,7 @@ function toyDisk(faults: 'done' | 'ignored'): ToyDisk {
   return {
     data: {
       volumes: ['data'],
+      files,
       exists: async () => hasData,
       erase: async () => {
         if (faults === 'done') hasData = false;

@@ -23,7 +23,7 @@ function countsOf({ duplicates, flicker, staleReads }: SetResult) {
 function anomalies(history: SetHistory) {
   const measured = measuredHistory(history);
   return [
-    ...Object.entries(checkSet(history)).filter(([, { count }]) => count > 0),
+    ...Object.entries(checkSet(history)).filter(([, found]) => 'count' in found && found.count > 0),
     ...Object.entries({ lost: lostWrites, phantoms, divergence }).filter(([, { of }]) =>
       of(measured).some((one) => one.status === 'known' && one.value > 0),
     ),

@@ -38,6 +38,7 @@ const all = [0, 1, 2];
 test('an empty history has no findings', () => {
   expect(checkSet({ adds: [], reads: [], finalReads: [] })).toEqual({
     duplicates: { count: 0, examples: [] },
+    neverSent: [],
     flicker: { count: 0, examples: [], elements: 0 },
     staleReads: { count: 0, examples: [], worstStalenessMs: 0 },
   });

@@ -30,6 +30,9 @@ export function checkSet(history: SetHistory): SetResult {
   }
   return {
     duplicates: duplicatesIn(scan),
+    neverSent: scanner
+      .neverSent()
+      .map(({ value, position }) => ({ value, seen: readAt(position, scan) })),
     flicker: flickers.result(),
     staleReads: staleReads.result(),
   };
@@ -156,6 +159,10 @@ class Scanner {
       found.push({ value: values[element] ?? 0, times, position });
     }
     return found.sort((one, other) => one.value - other.value);
+  }
+
+  neverSent(): readonly Multiplicity[] {
+    return [...this.#neverSent.values()].sort((one, other) => one.value - other.value);
   }
 
   #repeat(element: number, repeated: number[]): void {

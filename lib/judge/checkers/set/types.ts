@@ -76,6 +76,8 @@ export interface StaleRead {
 export interface SetResult {
   /** Values that a read contained more often than they can have been added, most frequent first. */
   readonly duplicates: Counted<Duplicate>;
+  /** Values that a read contained, and that no client has sent. Each has one such read. */
+  readonly neverSent: readonly Pick<Duplicate, 'value' | 'seen'>[];
   /** Temporary absences of elements that are present at the end, longest first. */
   readonly flicker: Counted<Flicker> & {
     /** Distinct elements. */

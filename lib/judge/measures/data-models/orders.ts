@@ -50,7 +50,7 @@ function open(history: History, workload: WorkloadFacts): Records | string {
   if (typeof parsed === 'string') return parsed;
   return {
     ...finalReads(history, workload, isListed),
-    lastPass: passesOf(history.header).at(-1),
+    lastPass: passesOf(history).at(-1),
     orders: Array.from(parsed, ({ probe, operation: { value: number, answer } }) => ({
       ...probe,
       number,

@@ -185,7 +185,7 @@ export const parseQueue = memoizePerWorkload((history, workload): QueueRecords |
   if (silent !== undefined) return silent;
   const reads = finalReads(history, workload, isNumber);
   const deliveries = Iterator.from(receives).flatMap(deliveriesIn).toArray();
-  const drains = passesOf(history.header).slice(-1);
+  const drains = passesOf(history).slice(-1);
   return {
     ...reads,
     sends,

@@ -5,6 +5,7 @@ import { shortList } from '../../../core/text/wording.ts';
 import type { History } from '../../../history/events.ts';
 import type { WorkloadFacts } from '../../../history/format/header.ts';
 import { elementsIn, type StoredSetRead, setReadSchema } from '../../../history/set-reads.ts';
+import { EXAMPLES } from '../../checkers/examples.ts';
 import { checkSet } from '../../checkers/set/check.ts';
 import type { ReadReference, SetResult } from '../../checkers/set/types.ts';
 import {
@@ -32,6 +33,8 @@ interface Records extends SetRecords {
   readonly adds: Sequence<Added>;
   readonly finals: readonly FinalRead<number>[];
   readonly rebuilt: readonly RebuiltNode[];
+  /** The positions of the reads that returned an element that is no number. */
+  readonly garbled: readonly number[];
 }
 
 /** The checks for a set. Each node must have all elements, or all of its shard. */
@@ -75,12 +78,28 @@ function open(history: History, workload: WorkloadFacts): Records | string {
     adds,
     finals,
     rebuilt: rebuiltNodes(adds, atEnd),
+    garbled: [
+      ...positionsOf(
+        [...answered.filter(({ answer }) => isGarbled(answer)).map(({ id }) => id)],
+        probes,
+      ),
+      ...history.events
+        .recorded('final-read')
+        .filter(({ event }) => event.workload === workload.name && isGarbled(event))
+        .map(({ position }) => position),
+    ],
     missing,
     reads: reads.length,
     malformed: answered.length - reads.length,
     result: checkSet({ adds, reads, finalReads: finals }),
     probes,
   };
+}
+
+/** A client turns a stored element that is no number into NaN, and a history stores that as null. */
+function isGarbled(read: unknown): boolean {
+  const elements = typeof read === 'object' && read && 'elements' in read ? read.elements : read;
+  return Array.isArray(elements) && (elements.includes(null) || elements.includes(Number.NaN));
 }
 
 /**
@@ -131,7 +150,7 @@ function placeIn(read: FinalRead<number>, all: readonly FinalRead<number>[]): Pl
   };
 }
 
-function phantomsOf({ adds, finals, rebuilt, missing }: Records): Count {
+function phantomsOf({ adds, finals, rebuilt, garbled, result, probes, missing }: Records): Count {
   const isPossible = memberOf(
     adds.filter(({ outcome }) => outcome !== 'fail').map(({ value }) => value),
   );
@@ -149,13 +168,33 @@ function phantomsOf({ adds, finals, rebuilt, missing }: Records): Count {
   const recovered = [...indeterminate].filter((element) =>
     finals.some((read) => heldIn(read)(element)),
   );
+  // A node may serve a wrong value for a while, and be repaired before its final read.
+  const atEnd = new Set(found);
+  const served = result.neverSent.flatMap(({ value, seen }) =>
+    'read' in seen && !atEnd.has(value) ? { value, id: seen.read } : [],
+  );
+  const notes = [
+    ...(found.length > 0 ? [`${examplesOf(found)}${where}`] : []),
+    ...(served.length > 0
+      ? [`${examplesOf(served.map(({ value }) => value))} in reads under load`]
+      : []),
+    ...(garbled.length > 0 ? ['a read returned an element that is no number'] : []),
+  ];
   return {
-    value: found.length,
-    evidence: [...new Set(withPhantoms.map(({ read }) => read.evidence))],
+    value: found.length + served.length + Math.sign(garbled.length),
+    evidence: [
+      ...new Set([
+        ...withPhantoms.map(({ read }) => read.evidence),
+        ...positionsOf(
+          served.slice(0, EXAMPLES).map(({ id }) => id),
+          probes,
+        ),
+        ...garbled.slice(0, EXAMPLES),
+      ]),
+    ],
     note:
-      found.length > 0
-        ? `${examplesOf(found)}${where}`
-        : `${recovered.length} of ${indeterminate.size} writes with an unknown outcome were applied`,
+      notes.join('; ') ||
+      `${recovered.length} of ${indeterminate.size} writes with an unknown outcome were applied`,
     missing,
   };
 }

@@ -3,7 +3,7 @@ import { shortList } from '../../../core/text/wording.ts';
 import type { History } from '../../../history/events.ts';
 import type { DataTally } from '../../../history/format/data-events.ts';
 import type { EventOf } from '../../../history/history.ts';
-import { unreadableMachinesIn } from '../../verdict/down-nodes.ts';
+import { excusedMachinesIn } from '../../verdict/down-nodes.ts';
 import type { Finding, Measure } from '../../verdict/measure.ts';
 
 /** Counts the records from before the load that a node lacks, or has changed. Only a waiver can allow that. */
@@ -81,7 +81,7 @@ function lossIn(
         `${system} has lost ${lost.toLocaleString('en')} of ${records.toLocaleString('en')} ${DATA_NOUNS[of]}${WHEN[pass] ?? ''} (${shortList(details)})`,
     );
   if (value > 0) return { ...known, note: losses.join('; ') };
-  const [reason] = checks.flatMap((check) => gapsIn(check, unreadableMachinesIn(history)));
+  const [reason] = checks.flatMap((check) => gapsIn(check, excusedMachinesIn(history, system)));
   if (reason !== undefined) return { ...base, status: 'unknown', reason };
   const notApplicable = tallies.every(({ unchecked }) => unchecked) && tallies[0]?.unchecked;
   return { ...known, ...(notApplicable && { notApplicable }) };

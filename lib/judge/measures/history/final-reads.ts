@@ -4,7 +4,7 @@ import type { WorkloadFacts } from '../../../history/format/header.ts';
 import type { Json } from '../../../history/format/values.ts';
 import { rebuiltMachinesOf } from '../../../history/harness-log.ts';
 import type { EventOf } from '../../../history/history.ts';
-import { unreadableMachinesIn } from '../../verdict/down-nodes.ts';
+import { excusedMachinesIn, skipsRestart } from '../../verdict/down-nodes.ts';
 
 /** The data on one machine at the end of the run. */
 export interface FinalRead<Element = Json> {
@@ -33,8 +33,8 @@ export interface FinalReads<Element = Json> {
 }
 
 /** The passes of final reads that a run makes. */
-export const passesOf = ({ finalRestart }: History['header']): readonly FinalRead['pass'][] =>
-  finalRestart === false ? ['live'] : ['live', 'restarted'];
+export const passesOf = (history: History): readonly FinalRead['pass'][] =>
+  history.header.finalRestart === false || skipsRestart(history) ? ['live'] : ['live', 'restarted'];
 
 /**
  * The final reads of a workload, and whether they are complete: every node, in every pass, and
@@ -45,7 +45,7 @@ export function finalReads<Element extends Json>(
   facts: WorkloadFacts,
   isElement: (element: Json) => element is Element,
 ): FinalReads<Element> {
-  const { header, events } = history;
+  const { events } = history;
   const machines = membersAtEnd(history, facts);
   const recorded = events
     .recorded('final-read')
@@ -60,8 +60,8 @@ export function finalReads<Element extends Json>(
     });
   const reads = readsIn(({ elements }) => elements);
   const beforeRebuild = readsIn((event) => event.beforeRebuild?.elements);
-  const passes = passesOf(header);
-  const down = unreadableMachinesIn(history);
+  const passes = passesOf(history);
+  const down = excusedMachinesIn(history, facts.system);
   const lacksShard = recorded.some(
     ({ event: { shard, pass } }) =>
       typeof shard === 'string' &&

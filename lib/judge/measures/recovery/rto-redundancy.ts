@@ -3,6 +3,7 @@ import type { History } from '../../../history/events.ts';
 import { finalPhaseIn } from '../../../history/events.ts';
 import type { EventOf } from '../../../history/history.ts';
 import { pollsBySystem, upTo } from '../../../history/polls.ts';
+import { nameOf, rejectedNodesIn } from '../../verdict/down-nodes.ts';
 import type { Finding, Measure } from '../../verdict/measure.ts';
 import { missedWrites } from '../../verdict/stored-data.ts';
 import { type InjectedFault, injectedFaults, subjectOf } from '../history/injections.ts';
@@ -114,6 +115,7 @@ function redundancyAfter(
   if (back === undefined) {
     const note = `last report${last.full ? `, full for less than ${stabilityMs} ms` : ''}: ${last.detail}`;
     const atLeast = last.t - injection.at;
+    const rejected = rejectedNodesIn(history).find(({ rejectedBy }) => rejectedBy === system);
     return {
       ...base,
       status: 'censored',
@@ -121,6 +123,9 @@ function redundancyAfter(
       resolution: resolutionAt(last.t),
       evidence: [...evidence, last.position],
       note,
+      ...(rejected && {
+        notApplicable: `${nameOf(rejected)} was rejected after its file was damaged`,
+      }),
     };
   }
   return {

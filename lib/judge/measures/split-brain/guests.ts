@@ -83,7 +83,9 @@ function hiddenCopy(visits: readonly GuestPoll[], history: History): string | un
 const powerCuts = ({ events }: History) =>
   events
     .of('injection')
-    .filter(({ fault }) => ['power-cycle', 'reboot', 'disk-wipe', 'replace'].includes(fault))
+    .filter(({ fault }) =>
+      ['power-cycle', 'reboot', 'disk-wipe', 'file-damage', 'replace'].includes(fault),
+    )
     .flatMap(({ index, step, machines }) =>
       events
         .of('injected')

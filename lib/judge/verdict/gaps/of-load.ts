@@ -6,6 +6,7 @@ import { finalPhaseIn } from '../../../history/events.ts';
 import type { WorkloadFacts } from '../../../history/format/header.ts';
 import type { EventOf } from '../../../history/history.ts';
 import { isExcepted } from '../../../model/cluster/health-check.ts';
+import { nameOf, rejectedNodesIn } from '../down-nodes.ts';
 import { type Gap, inconclusive } from '../gap.ts';
 import { becameRedundantLate } from '../unhealthy.ts';
 
@@ -117,7 +118,11 @@ export function lateOutages(history: History): readonly Gap[] {
   const final = finalPhaseIn(history.events);
   const until = history.events.of('end').at(-1)?.watchedUntil;
   if (final === undefined || until === undefined) return [];
-  const { workloads, mayStayUnhealthy } = history.header;
+  const { workloads, mayStayUnhealthy = [] } = history.header;
+  const rejected = rejectedNodesIn(history).flatMap((one) => [
+    nameOf(one),
+    `${one.rejectedBy}/redundancy`,
+  ]);
   return [
     ...workloads.flatMap((workload) => lastFailures(history, workload, final)),
     // If services had stayed down, Blackstart has started them, which may disturb the others.
@@ -125,7 +130,7 @@ export function lateOutages(history: History): readonly Gap[] {
       ? []
       : [...lateExits(history, final, until), ...lostRedundancy(history, final)]),
   ]
-    .filter(({ name }) => !isExcepted(name, mayStayUnhealthy))
+    .filter(({ name }) => !isExcepted(name, [...mayStayUnhealthy, ...rejected]))
     .slice(0, 1)
     .map(({ what }) => ({
       ...unmeasured(

@@ -16,11 +16,12 @@ import {
 import type { ExecResult } from '../../../model/cluster/service.ts';
 import { exec } from '../../docker/api/exec.ts';
 import { labels } from '../../docker/api/labels.ts';
+import { type DataPlace, dataFiles } from '../../docker/disks/data-files.ts';
 import { dialText, diskProbes, type PoweredDisk } from '../../docker/disks/disk.ts';
+import { startDiskHelper } from '../../docker/disks/helper.ts';
 import type { StoredDisk } from '../../docker/disks/store.ts';
 import type { Building } from '../../docker/docker-platform.ts';
 import type { Agent } from '../../docker/machines/agent.ts';
-import { startDiskHelper } from '../machines/disk-helper.ts';
 import { launcherName } from '../machines/guest.ts';
 import type { DisksOptions } from '../machines/saved-disks.ts';
 import type { PlannedHost } from '../plan.ts';
@@ -32,7 +33,7 @@ export interface GuestDisks extends PoweredDisk {
   readonly more?: DiskAccess & {
     /** Takes the agent of each new launcher. */
     follow(agent: Agent): void;
-    dataIn(folders: readonly string[]): MachineDisk['data'];
+    dataIn(places: readonly DataPlace[]): MachineDisk['data'];
   };
 }
 
@@ -158,26 +159,25 @@ interface DataOptions extends Building {
 
 interface DataOnDisks {
   /** The data in these folders on any disk, and on each disk or partition without a file system. */
-  inFolders(folders: readonly string[]): MachineData;
+  inFolders(places: readonly DataPlace[]): MachineData;
   ofDisk(name: string): FurtherDisk['data'];
 }
 
-/** The data of a machine with further disks. It can be read or erased only while the machine has no power. */
+/** The data of a machine with further disks. It can be erased only while the machine has no power. */
 function dataOnDisks(options: DataOptions): DataOnDisks {
   const { machine, disk, access, mounts } = options;
+  // With this label, a clean-up removes a helper before the disk store.
+  const marked = { ...options, labels: { ...options.labels, [labels.machine]: machine } };
+  const settings = {
+    Binds: [`${disk.volume}:/disk:nocopy`],
+    Tmpfs: { '/tools': 'dev' },
+    CapAdd: ['SYS_ADMIN'],
+    SecurityOpt: ['apparmor=unconfined', 'seccomp=unconfined'],
+    DeviceCgroupRules: [...access.deviceRules],
+  };
   const run = async (order: 'find' | 'erase', data: object): Promise<string> => {
     await disk.mount();
-    await using helper = await startDiskHelper(
-      // With this label, a clean-up removes it before the disk store.
-      { ...options, labels: { ...options.labels, [labels.machine]: machine } },
-      {
-        Binds: [`${disk.volume}:/disk:nocopy`],
-        Tmpfs: { '/tools': 'dev' },
-        CapAdd: ['SYS_ADMIN'],
-        SecurityOpt: ['apparmor=unconfined', 'seccomp=unconfined'],
-        DeviceCgroupRules: [...access.deviceRules],
-      },
-    );
+    await using helper = await startDiskHelper(marked, settings);
     await access.install(helper.container);
     return await helper.run([PROGRAM, order, JSON.stringify(data)]);
   };
@@ -190,14 +190,25 @@ function dataOnDisks(options: DataOptions): DataOnDisks {
   });
   return {
     ofDisk: (name) => dataOf(() => ({ disk: name })),
-    inFolders: (folders) => ({
+    inFolders: (places) => ({
       ...dataOf(() => {
+        const folders = [...new Set(places.map(({ path }) => path))];
         if (folders.length > 0) return { folders, mounts };
         throw new UsageError(`${machine}: expected a data folder to erase, found none`, {
           hint: 'Name it in `data`, or wipe one whole disk with `device`.',
         });
       }),
       volumes: [],
+      files: dataFiles({
+        ...marked,
+        places,
+        root: '/disk/root',
+        settings,
+        prepare: async (helper) => {
+          await access.install(helper);
+          return [PROGRAM, 'files', JSON.stringify(mounts)];
+        },
+      }),
       moveTo: () => Promise.reject(new RangeError('further disks cannot be moved')),
     }),
   };

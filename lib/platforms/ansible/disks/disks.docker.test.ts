@@ -198,6 +198,22 @@ test('saved disks boot beside their originals, and are not used if a mount is mi
   });
 });
 
+test('a file on a further disk is copied while its machine runs, and replaced without power', async () => {
+  const { power, disk } = parts();
+  const { files } = disk.data;
+  const id = '/srv/data/changing';
+  await sh(m1, `echo old > ${id}`);
+  expect(await files.list()).toContainEqual(expect.objectContaining({ id, isWritten: true }));
+  await files.keep([id]);
+  await sh(m1, `echo newer > ${id}`);
+  await power.shutDown();
+  await files.change(id, { older: true });
+  await power.restore();
+  expect(await sh(m1, `cat ${id}; findmnt -no SOURCE -T ${id}; rm ${id}; sync`)).toMatch(
+    /^old\n\/dev\/(?!loop)/,
+  );
+});
+
 test('a wipe erases the data folders on all disks and each raw disk, or one whole disk', async () => {
   const { disk } = parts();
   const wipe = (data?: Pick<typeof disk.data, 'exists' | 'erase'>) =>

@@ -4,8 +4,12 @@ import { HarnessError, UsageError } from '../../../core/errors/errors.ts';
 import { harnessAddress } from '../../../model/cluster/addresses.ts';
 import type { MachineData } from '../../../model/cluster/disk.ts';
 import type { Identity, Skew } from '../../../model/cluster/machine.ts';
+import { serviceNameOf } from '../../../model/deployment/plan.ts';
 import { exec } from '../../docker/api/exec.ts';
+import { labels } from '../../docker/api/labels.ts';
+import { type DataPlace, dataFiles } from '../../docker/disks/data-files.ts';
 import type { PoweredDisk } from '../../docker/disks/disk.ts';
+import { startDiskHelper } from '../../docker/disks/helper.ts';
 import type { Building } from '../../docker/docker-platform.ts';
 import { setSkew } from '../../docker/machines/clock-skew.ts';
 import { giveWay } from '../../docker/machines/limits.ts';
@@ -14,7 +18,6 @@ import type { Namespace } from '../../docker/private-network/namespace.ts';
 import type { PrivateNetworks } from '../../docker/private-network/networks.ts';
 import type { GuestDisks } from '../disks/attach.ts';
 import type { AnsiblePlan, PlannedHost } from '../plan.ts';
-import { startDiskHelper } from './disk-helper.ts';
 import { BUSYBOX, ENTER, type Guest, launcherName } from './guest.ts';
 import { type BootUnits, type Launcher, launch } from './launcher.ts';
 
@@ -116,7 +119,9 @@ export async function bootGuest(
     }),
   );
   await boot(options.firstBoot);
-  const folders = [...new Set(units.flatMap(({ dataFolders }) => dataFolders))];
+  const places = units.flatMap((unit) =>
+    unit.dataFolders.map((path) => ({ service: serviceNameOf(unit), path, at: path })),
+  );
   return {
     container: launcherName(run, name),
     agent: namespace.agent,
@@ -134,7 +139,7 @@ export async function bootGuest(
       ),
       disk: {
         ...disk,
-        data: disk.more?.dataIn(folders) ?? guestData({ ...options, machine: name, folders }),
+        data: disk.more?.dataIn(places) ?? guestData({ ...options, machine: name, places }),
       },
       power: {
         isOn: power.isOn,
@@ -199,12 +204,13 @@ const inEachContainer = (command: readonly string[]): readonly string[] => [
 interface GuestDataOptions extends Building {
   readonly machine: string;
   readonly disk: PoweredDisk;
-  readonly folders: readonly string[];
+  readonly places: readonly DataPlace[];
 }
 
 /** The data folders of a machine. Its operating system is on the same disk, and stays. */
 function guestData(options: GuestDataOptions): MachineData {
-  const { machine, disk, folders } = options;
+  const { machine, disk, places } = options;
+  const folders = [...new Set(places.map(({ path }) => path))];
   const volumes = folders.map((folder) => `${disk.volume}:${folder}`);
   /** See images/machine/guest/guest-data. */
   const run = async (order: string, data: readonly string[]): Promise<string> => {
@@ -225,6 +231,12 @@ function guestData(options: GuestDataOptions): MachineData {
   };
   return {
     volumes,
+    files: dataFiles({
+      ...options,
+      labels: { ...options.labels, [labels.machine]: machine },
+      root: '/disk/root',
+      settings: { Binds: [`${disk.volume}:/disk:nocopy`] },
+    }),
     erase,
     exists: async () => (await run('find', volumes)) !== '',
     moveTo: async (target) => {

@@ -3,12 +3,12 @@ import { freemem } from 'node:os';
 import { allAfterSettled } from '../../../core/async/all-after-settled.ts';
 import { messageOf, UsageError } from '../../../core/errors/errors.ts';
 import { OWN_IMAGE } from '../../../model/cluster/image-name.ts';
+import { type DiskHelper, startDiskHelper } from '../../docker/disks/helper.ts';
 import type { DiskStore } from '../../docker/disks/store.ts';
 import type { Building } from '../../docker/docker-platform.ts';
 import { imageDigest } from '../../docker/images/find.ts';
 import { named, storedName } from '../disks/device-names.ts';
 import type { PlannedHost } from '../plan.ts';
-import { type DiskHelper, startDiskHelper } from './disk-helper.ts';
 
 // Disks are kept between runs in a "place": the absolute path of a folder, or the name of a volume.
 

@@ -253,6 +253,19 @@ test('data moves to a machine with a new name and address', async () => {
   await expect(parts(m3).disk.data.erase()).rejects.toThrow('m3: expected a data folder');
 });
 
+test('a file is changed in place, and no link leads out of its machine', async () => {
+  await sh(m2, 'cd /srv/data; ln -s /etc/hosts link; ln -s /etc folder');
+  const { power, disk } = parts(m2);
+  const { files } = disk.data;
+  await power.shutDown();
+  const [{ id = '' } = {}, ...others] = await files.list();
+  expect([id, others]).toEqual(['/srv/data/table', []]);
+  await files.change(id, { flips: [{ offset: 1, bit: 1 }] });
+  await expect(files.change('/srv/data/link', { bytes: 0 })).rejects.toThrow('symbolic links');
+  await power.restore();
+  expect(await sh(m2, 'cat /srv/data/table; stat -c %U /srv/data/table')).toBe('rmw\nnobody');
+});
+
 test('a machine that is killed from outside is an error of the harness', async () => {
   await ready.docker.getContainer(m3.container).kill();
   await expect

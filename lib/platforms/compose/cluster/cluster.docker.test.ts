@@ -203,6 +203,7 @@ disk-error: { lasts: 1s }
 disk-read-only: { lasts: 1s }
 cpu-starve: { lasts: 1s, cpus: 0.05 }
 memory-squeeze: { lasts: 1s, memoryMiB: 32 }
+file-damage: { damage: flipped-bits, file: /data/file, offFor: 1s }
 disk-wipe: { offFor: 1s }
 replace: { offFor: 1s, address: new }`
   .trim()

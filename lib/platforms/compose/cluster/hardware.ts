@@ -3,7 +3,7 @@ import { allAfterSettled } from '../../../core/async/all-after-settled.ts';
 import type { Capability } from '../../../model/cluster/capability.ts';
 import type { MachineData } from '../../../model/cluster/disk.ts';
 import { CLIENTS } from '../../../model/cluster/network.ts';
-import type { PlannedContainer } from '../../../model/deployment/plan.ts';
+import { type PlannedContainer, serviceNameOf } from '../../../model/deployment/plan.ts';
 import { withoutLabel } from '../../docker/api/container-options.ts';
 import {
   labels as labelNames,
@@ -27,7 +27,7 @@ import type { ComposePlan } from '../project/plan.ts';
 import { hookName, type Mount, serviceIn } from '../project/project.ts';
 import { type ContainerPlace, mountForRun } from '../project/rewrite.ts';
 import { type PlannedMount, planStorage, type Store } from '../project/storage.ts';
-import { hostCopies } from './host-copies.ts';
+import { COPY, hostCopies } from './host-copies.ts';
 import type { ProjectImages } from './images.ts';
 
 export interface HardwareOptions {
@@ -102,7 +102,7 @@ export async function buildHardware(
       if (disk === undefined) throw new RangeError(`${machine} has no disk`);
       return {
         disk,
-        data: storage.dataOf(machine, disk),
+        data: storage.dataOf(machine, disk, mounts),
         namespaces: namespaces.filter(({ planned }) => planned.machine === machine),
       };
     },
@@ -162,7 +162,7 @@ interface StorageOptions {
 interface ProjectStorage {
   readonly disks: ReadonlyMap<string, PoweredDisk>;
   /** The stores of a machine that are written to. Erasing resets a copy to the user's files. */
-  dataOf(machine: string, disk: PoweredDisk): MachineData;
+  dataOf(machine: string, disk: PoweredDisk, mounts: Hardware['mounts']): MachineData;
   /** The mount with the run's storage in place of the user's. */
   mountOf(planned: PlannedMount): Mount;
   /** Creates those of these stores that the run lacks. */
@@ -228,7 +228,7 @@ async function createStorage(options: StorageOptions): Promise<ProjectStorage> {
       await sync(changed);
       return changed;
     },
-    dataOf: (machine, disk) => {
+    dataOf: (machine, disk, mounts) => {
       const own = new Map(
         [...volumes].filter(([store]) => store.machine === machine && store.isWritten),
       );
@@ -237,6 +237,13 @@ async function createStorage(options: StorageOptions): Promise<ProjectStorage> {
         disk,
         image,
         volumes: [...own.values()],
+        places: [...mounts].flatMap(([id, all]) =>
+          all.flatMap(({ mount, store }) => {
+            if (store === undefined || !own.has(store)) return [];
+            const at = `${own.get(store)}${store.isBindMount ? `/${COPY}` : ''}`;
+            return { service: serviceNameOf({ id }), path: mount.target, at };
+          }),
+        ),
         labels: { ...labels, [labelNames.machine]: machine },
         afterErase: () => copies.fill([...own.keys()]),
       });

@@ -36,7 +36,7 @@ interface Copy {
 }
 
 /** The name of a bind mount's copy in its volume. It may be a file, which cannot be a volume itself. */
-const COPY = 'copy';
+export const COPY = 'copy';
 
 export function hostCopies(
   volumes: ReadonlyMap<Store, string>,

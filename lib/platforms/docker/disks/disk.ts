@@ -43,6 +43,8 @@ export interface DockerDiskOptions {
 export interface PoweredDisk extends Omit<MachineDisk, 'data'> {
   /** The name of the volume with the whole disk. */
   readonly volume: string;
+  /** When the run created it, in ms of wall time. */
+  readonly madeAt: number;
   /** The names of the volumes, one per folder. */
   readonly volumes: readonly string[];
   /** Adds a folder to the mounted disk, and resolves to its volume. Calls must not overlap. */
@@ -113,6 +115,7 @@ export async function dockerDisk(options: DockerDiskOptions): Promise<PoweredDis
     asked.map((one) => `/disk/${places[volumes.indexOf(one)]}`);
   return {
     volume,
+    madeAt,
     volumes,
     addVolume: async () => {
       const place = `${FOLDERS}${places.length + 1}`;

@@ -3,6 +3,7 @@ import { HarnessError } from '../../../core/errors/errors.ts';
 import type { MachineData } from '../../../model/cluster/disk.ts';
 import { withoutNetwork } from '../api/container-options.ts';
 import { exec } from '../api/exec.ts';
+import { type DataPlace, dataFiles } from './data-files.ts';
 import type { PoweredDisk } from './disk.ts';
 
 export interface MachineDataOptions {
@@ -10,6 +11,8 @@ export interface MachineDataOptions {
   readonly disk: PoweredDisk;
   /** The volumes of the disk that services write to. */
   readonly volumes: readonly string[];
+  /** Where the services see them. `at` begins with the name of a volume. */
+  readonly places: readonly DataPlace[];
   /** The image built from images/machine. */
   readonly image: string;
   readonly labels: Readonly<Record<string, string>>;
@@ -29,6 +32,12 @@ export function machineData(options: MachineDataOptions): MachineData {
   };
   return {
     volumes,
+    files: dataFiles({
+      ...options,
+      imageOf: () => options.image,
+      root: '/disk',
+      settings: { Binds: volumes.map((volume) => `${volume}:/disk/${volume}:nocopy`) },
+    }),
     erase,
     exists: async () => {
       if (volumes.length === 0) return false;

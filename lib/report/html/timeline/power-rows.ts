@@ -17,6 +17,7 @@ const POWER: Readonly<Record<string, string>> = {
   'power-cycle': 'no power',
   reboot: 'reboots',
   'disk-wipe': 'disk wiped',
+  'file-damage': 'file damaged',
   replace: 'replaced',
 };
 

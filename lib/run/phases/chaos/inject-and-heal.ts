@@ -342,6 +342,7 @@ function contextOf(
     expectedServices,
     redundancyOf,
     roster,
+    signal,
   }: Pick<FaultContext, 'id' | 'random'> & InjectAndHealOptions,
 ): FaultContext {
   const servicesOn = (machine: Machine) =>
@@ -373,6 +374,7 @@ function contextOf(
     events,
     expectedServices,
     redundancyOf,
+    signal,
   };
 }
 

@@ -9,12 +9,14 @@ import type { Service, ServiceState } from '../../../model/cluster/service.ts';
 import type { Fencing } from '../../../model/scenario/fencing.ts';
 import type { RecoveryWait } from '../health.ts';
 import type { Observer } from '../observer.ts';
+import { type DamagedCluster, rejectionOf } from './rejected.ts';
 
 export interface DownCheckOptions {
   readonly clock: Clock;
   readonly timeline: Timeline;
   readonly observers: readonly Observer[];
   readonly fencing?: Fencing | undefined;
+  readonly formed?: DamagedCluster;
 }
 
 /** The services that are expected to run, with their states before the faults or the restart. */
@@ -75,7 +77,7 @@ export async function downAmong(
     if (first === undefined) return [];
     const { machine, system } = first.service;
     const observer = observers.find((one) => one.system === system);
-    const observed = observer && observedTrouble(observer, machine);
+    const observed = observer && observedTrouble(observer, first.service, options);
     const troubled = services.flatMap(({ service, found }) =>
       found === undefined ? [] : [{ service, ...found, since: observed?.since ?? found.since }],
     );
@@ -94,6 +96,8 @@ export async function downAmong(
         machine: service.machine,
         service: service.name,
         ...how,
+        // A service that was never started has not seen its files.
+        ...(how.notRestarted === undefined && rejectionOf(service, options.formed)),
         sinceMs: timeline.at(since),
         // The lines from before a power cut do not explain why a container was not started again.
         lastLines: (how.notRestarted === undefined || service.supervisor !== undefined
@@ -153,7 +157,12 @@ async function troubleOf(
     : { state: 'silent', since };
 }
 
-function observedTrouble({ latest, downSince }: Observer, machine: string): Trouble | undefined {
+function observedTrouble(
+  { latest, downSince }: Observer,
+  service: Service,
+  { formed }: DownCheckOptions,
+): Trouble | undefined {
+  const { machine } = service;
   const since = downSince(machine);
   if (since === undefined) return undefined;
   const { reachable, outside, needsOperator, isRefused } = latest.get(machine) ?? {};
@@ -164,7 +173,7 @@ function observedTrouble({ latest, downSince }: Observer, machine: string): Trou
     return { state: 'no-primary', outside, since, ...(needsOperator && { needsOperator }) };
   // If there is a primary, a node without a role may be a spare.
   const hasPrimary = [...latest.values()].some(({ role }) => role === 'primary');
-  return hasPrimary ? undefined : { state: 'no-primary', since };
+  return hasPrimary && !rejectionOf(service, formed) ? undefined : { state: 'no-primary', since };
 }
 
 /** The owner of an attached project may remove a container. That is not the product's failure. */

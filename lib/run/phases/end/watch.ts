@@ -44,20 +44,24 @@ const POLL_MS = 500;
 /** The services of a recovered cluster that have gone down since its load ended, and do not come back. */
 export async function downAfterLoad(
   context: RunContext,
-  { expectedServices, fencing, isUsersDeployment }: FormedCluster,
+  formed: FormedCluster,
   { observers }: RunningLoad,
 ): Promise<readonly DownService[]> {
   const { clock, timing, signal } = context;
+  const { expectedServices, fencing, isUsersDeployment } = formed;
   const endBy = clock.now() + timing.recoverWithinMs;
   using _wait = beginWait(clock, 'the cluster is still healthy', timing.recoverWithinMs);
   for (;;) {
-    const down = (await downAmong(expectedServices, { ...context, fencing, observers })).map(
-      (one): DownService => ({ ...one, afterLoad: true }),
-    );
+    const down = (
+      await downAmong(expectedServices, { ...context, fencing, formed, observers })
+    ).map((one): DownService => ({ ...one, afterLoad: true }));
     // Nothing restarts a built-in service, and the final reads of some systems change their roles.
     if (!isUsersDeployment) return down.filter(({ state }) => state === 'exited');
     const isWhole =
-      down.length === 0 && observers.every((one) => one.fullForMs() > 0 && !one.isProvisional?.());
+      down.every(({ rejectedBy }) => rejectedBy) &&
+      observers
+        .filter(({ system }) => !down.some(({ rejectedBy }) => rejectedBy === system))
+        .every((one) => one.fullForMs() > 0 && !one.isProvisional?.());
     if (isWhole || clock.now() >= endBy) return down;
     await clock.sleep(POLL_MS, signal);
   }

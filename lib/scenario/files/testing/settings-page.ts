@@ -56,6 +56,8 @@ programs notice at once: a send fails, and keepalived enters the FAULT state.`,
 A new machine keeps the name of the old one in targets and reports.`,
   'disk-wipe': `Cuts the power of the machines, erases their data, and turns them on again. They keep their names, addresses and
 configuration files.`,
+  'file-damage': `Shuts the machines down cleanly, [damages one data file](file-damage.md) on each, and starts them again later. The
+cluster may repair or reject such a node, and must not serve wrong data.`,
   exec: 'Runs a command or a script in each targeted service. Set `command` or `script`.',
   wait: 'Waits until each targeted service is in a state, or until a command succeeds in it. The command runs once a second.',
   'start-service': 'Starts the services. It does not wait until they are ready.',

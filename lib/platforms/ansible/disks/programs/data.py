@@ -58,6 +58,19 @@ def enter(disk=None, folders=(), mounts=None):
     devices.create(root=0)
     if disk:
         return [open(f"/dev/{disk}", "r+b")], []
+    files = [open(f"/dev/{name}", "r+b") for name in mount_all(mounts)]
+    os.chroot("/disk/root")
+    return files, folders
+
+
+def run_data_files(mounts):
+    devices.create(root=0)
+    mount_all(json.loads(mounts))
+    os.execvp("data-files", ["data-files"])
+
+
+def mount_all(mounts):
+    """Mounts the file systems below /disk/root as the machine had them. Returns the devices without one."""
     # An extended partition has two sectors, with the table of the logical ones.
     leaves = [one for own in map(devices.of_disk, devices.DISKS) for one in own[1:] or own if devices.bytes_in(one, "size") > 1024]
     kinds = {one.name: names.labels_of(one).get("ID_FS_TYPE") for one in leaves}
@@ -69,6 +82,4 @@ def enter(disk=None, folders=(), mounts=None):
             with kernel.rooted_at("/disk/root"):
                 if copy and os.path.isdir(target):
                     kernel.attach(copy, os.open(target, os.O_PATH))
-    files = [open(f"/dev/{name}", "r+b") for name in raw]
-    os.chroot("/disk/root")
-    return files, folders
+    return raw

@@ -3,10 +3,9 @@ import type Docker from 'dockerode';
 import { monotonicClock } from '../../../core/async/clock.ts';
 import { withTimeout } from '../../../core/async/within.ts';
 import { HarnessError } from '../../../core/errors/errors.ts';
-import { withoutNetwork } from '../../docker/api/container-options.ts';
-import { startIn } from '../../docker/api/exec.ts';
-import { demultiplex } from '../../docker/api/output.ts';
-import type { Building } from '../../docker/docker-platform.ts';
+import { withoutNetwork } from '../api/container-options.ts';
+import { startIn } from '../api/exec.ts';
+import { demultiplex } from '../api/output.ts';
 
 /** A container that makes, copies or changes disks. */
 export interface DiskHelper extends AsyncDisposable {
@@ -15,11 +14,17 @@ export interface DiskHelper extends AsyncDisposable {
   run(command: readonly string[], input?: NodeJS.ReadableStream): Promise<string>;
 }
 
+export interface HelperOptions {
+  readonly docker: Docker;
+  readonly imageOf: (name: 'machine') => string;
+  readonly labels: Readonly<Record<string, string>>;
+}
+
 /** A command may copy many GiB. */
 const ENDS_WITHIN_MS = 1_800_000;
 
 export async function startDiskHelper(
-  { docker, imageOf, labels }: Pick<Building, 'docker' | 'imageOf' | 'labels'>,
+  { docker, imageOf, labels }: HelperOptions,
   settings: Docker.HostConfig,
 ): Promise<DiskHelper> {
   const container = await docker.createContainer({

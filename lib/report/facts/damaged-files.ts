@@ -1,0 +1,36 @@
+import { shortLine } from '../../core/text/short-line.ts';
+import type { History } from '../../history/events.ts';
+import {
+  downNodesIn,
+  howDown,
+  nameOf,
+  rejectedNodesIn,
+  skipsRestart,
+} from '../../judge/verdict/down-nodes.ts';
+import { errorLineIn } from '../../model/cluster/service-startup.ts';
+
+/** Says of each node with a damaged file whether it was rejected, or is back. */
+export function damageNotes(history: History): readonly string[] {
+  const { events, header } = history;
+  if (!events.of('phase').some(({ phase }) => phase === 'final')) return [];
+  const damaged = events
+    .of('injected')
+    .flatMap(({ proofs }) => proofs.flatMap((one) => one.damaged ?? []));
+  const byMachine = Map.groupBy(damaged, ({ services }) => services[0]?.split('/')[0]);
+  const notes = [...byMachine].flatMap(([machine, own]) => {
+    const after = `after the damage to ${[...new Set(own.map(({ file }) => file))].join(', ')}`;
+    const rejected = rejectedNodesIn(history).filter((one) => one.machine === machine);
+    if (rejected.length === 0)
+      return downNodesIn(history).some((one) => one.machine === machine)
+        ? []
+        : `${machine} is back in service ${after}; it counts as repaired, unless its data is wrong`;
+    return rejected.map((node) => {
+      const line = errorLineIn(node.lastLines);
+      const how = node.state === 'no-primary' && !node.outside ? 'it had no role' : howDown(node);
+      return `${nameOf(node)} was rejected ${after}, which is allowed: ${how}${line ? ` (${shortLine(line)})` : ''}`;
+    });
+  });
+  return header.finalRestart !== false && skipsRestart(history)
+    ? [...notes, 'the final restart was left out, because it needs every node']
+    : notes;
+}
