@@ -57,6 +57,12 @@ export const degrading = moveOf('degrade', (lasts) =>
 export const losingPackets = moveOf('degrade', (lasts) => degrade({ lasts, loss: 0.05 }));
 export const stallingDisk = moveOf('disk-stall', (lasts) => diskStall({ lasts }));
 
+/** The faults that a highly available system is meant to survive on any one of its machines. */
+export const movesOnOneMachine = (lastsMs: Range): readonly Move[] =>
+  [killing, stopping, pausing, cuttingPower, rebooting, isolating, unplugging].map((move) =>
+    move(oneMachine, lastsMs),
+  );
+
 export const restarting = (aim: Aim): Move => ({
   kind: 'restart',
   aim,

@@ -18,7 +18,9 @@ export interface RunManyOptions<J extends Job> extends Omit<RunOptions, 'seed'> 
   /** After an abort, the running jobs clean up, and each further job has the abort's reason as its error. */
   readonly signal: AbortSignal;
   /** Saves the scenario of each job as a file first, so that the replay command of its run can name that file. */
-  readonly saveAs?: (job: J) => { readonly path: string; readonly remarks?: readonly string[] };
+  readonly saveAs?: (
+    job: J,
+  ) => { readonly path: string; readonly remarks?: readonly string[] } | undefined;
   readonly onStart?: (job: J) => void;
   /** Opens a display for each run in this process. It is closed before the run's outcome is yielded. */
   readonly show?: (job: J) => RunDisplay;

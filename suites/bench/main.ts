@@ -19,6 +19,7 @@ import { logCauses } from './reports/log-causes.ts';
 import { logRanking } from './reports/log-ranking.ts';
 import { longRunReports } from './reports/long-runs.ts';
 import { trendOfYear } from './reports/trend-speed.ts';
+import { searchRuns } from './search-runs.ts';
 import { distributionTimes } from './shards/distribution.ts';
 import { mergeTime } from './shards/merge-time.ts';
 import { startUpTimes } from './start-up.ts';
@@ -31,6 +32,8 @@ npm run bench -- calibration  the error of reported recovery times
 npm run bench -- compose      the start of a Compose project, compared with docker compose up --wait
 npm run bench -- data [protocol or cluster...]
                               filling, compared with each product's bulk loader (needs 6 GB of memory)
+npm run bench -- explore [defect...]
+                              how many runs a search needs for defects with a narrow moment
 npm run bench -- flush        the cost of the simulated drive cache
 npm run bench -- logs         the ranking of 100 MB of log lines
 npm run bench -- causes [reports]
@@ -60,6 +63,7 @@ const benchmarks = new Map<string, () => Promise<string>>([
   ['compose', () => composeStarts(note)],
   ['cpu', () => cpuReport({ chosen, note })],
   ['data', () => fillTimes(chosen, note)],
+  ['explore', () => searchRuns(chosen, note)],
   ['logs', logRanking],
   ['causes', () => logCauses(chosen[0] ?? 'reports')],
   ['shards', async () => `${await mergeTime(note)}\n${await distributionTimes(note)}`],

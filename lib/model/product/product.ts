@@ -9,7 +9,7 @@ import type { Costs } from './loss.ts';
 import type { ConfigTexts } from './parsed-setting.ts';
 import type { PeriodicTimer } from './periodic-timer.ts';
 import type { Recovery } from './recovery.ts';
-import type { ProductPromise, SurvivalPromise } from './survival-promise.ts';
+import type { ProductPromise } from './survival-promise.ts';
 
 /**
  * Everything that Blackstart knows about a product. `name` and `topology` are enough to run it and
@@ -51,11 +51,9 @@ export interface Product {
   readonly recovery?: Recovery;
   /** Sweep: its periodic timers, according to its configuration. */
   readonly timers?: (layers: Layers, topology: Topology) => readonly PeriodicTimer[];
-  /** Search: the faults that it should survive. */
+  /** Search: the faults that it should survive. Without it, a search injects the usual faults. */
   readonly promise?: ProductPromise;
-  /** Search, instead of `promise`: the faults that a topology of the user's own making should survive. */
-  readonly promiseOf?: (topology: Topology) => Omit<SurvivalPromise, 'topology' | 'workloads'>;
-  /** Search, for a product without `promise`: a sentence on what its author must add. */
+  /** Search, for a product without `promise`: why its name alone is not enough. */
   readonly promiseLacks?: string;
   /** The hint for a mistake in its topology's options, if another page describes them. */
   readonly settingsHint?: string;

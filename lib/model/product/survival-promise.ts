@@ -1,9 +1,6 @@
-import type { Assertion } from '../../history/format/assertion.ts';
 import type { FaultSpec } from '../scenario/fault.ts';
-import type { Scenario, Timing } from '../scenario/scenario.ts';
+import type { Scenario } from '../scenario/scenario.ts';
 import type { Target } from '../scenario/target.ts';
-import type { Topology } from '../scenario/topology.ts';
-import type { Workload } from '../scenario/workload.ts';
 
 /** The target of a move. */
 export type Aim =
@@ -29,34 +26,27 @@ export interface Move {
 }
 
 /**
- * The faults that a topology should survive with its data intact, and the assertions that must pass
- * then.
+ * The faults that a topology should survive, and a scenario without a schedule to inject them in. `expect` has only
+ * what the obligations of every run do not cover.
  */
-export interface SurvivalPromise {
-  readonly topology: Topology;
-  readonly workloads: readonly Workload[];
+export interface SurvivalPromise extends Omit<Scenario, 'name' | 'title' | 'schedule' | 'file'> {
   /** The machines that faults may target. */
   readonly machines: readonly string[];
   /** How many of them may be down at the same time without stopping the service. */
   readonly atOnce: number;
   readonly moves: readonly Move[];
-  readonly expect: readonly Assertion[];
-  readonly timing?: Partial<Timing>;
   /** The faults that are excluded and why, in one sentence each. */
   readonly without: readonly string[];
 }
 
 /** What a product should survive, without the parts that follow from its topology. */
-export type ProductPromise = Omit<
-  SurvivalPromise,
-  'topology' | 'workloads' | 'machines' | 'atOnce'
-> & {
+export interface ProductPromise
+  extends Pick<SurvivalPromise, 'moves' | 'without' | 'timing' | 'waivers' | 'mayStayUnhealthy'> {
   /** The default topology and workloads, for a search that names only the product. */
   readonly usual: () => Pick<Scenario, 'topology' | 'workloads'>;
-  /** The name of its topology, if that differs from the name in scenario files. */
-  readonly calledAlso?: string;
-  /** Faults may target only machines with this service. By default, all machines. */
-  readonly hosts?: string;
+  readonly expect?: Scenario['expect'];
+  /** Faults may target only machines with one of these services. By default, those with a node of a system. */
+  readonly hosts?: readonly string[];
   /** How many of so many machines may be down at once. By default, a minority. */
   readonly atOnce?: (machines: number) => number;
-};
+}

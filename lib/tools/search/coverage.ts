@@ -1,7 +1,7 @@
 import type { Events, History, NonOperationType } from '../../history/events.ts';
 import type { EventOf } from '../../history/history.ts';
 import type { Move, SurvivalPromise } from '../../model/product/survival-promise.ts';
-import { describeMove, mayOverlap } from './moves.ts';
+import { describeMove, furtherMovesOf, isBlackout } from './moves.ts';
 
 /** The state of the cluster when a fault was injected. */
 export const states = ['all well', 'another harm', 'not yet back'] as const;
@@ -122,21 +122,18 @@ export function coverageOf(
   };
 }
 
-/** Only named machines are targeted while others are down. Other selections might hit too many. */
+/** Only a further fault meets a cluster that is not healthy. */
 function isPossible(
   move: Move,
   state: State,
   { moves, atOnce }: Pick<SurvivalPromise, 'moves' | 'atOnce'>,
 ): boolean {
   if (state === 'all well') return true;
-  const named = moves.filter(({ aim }) => aim.at === 'machine');
-  if (!named.includes(move)) return false;
-  if (state === 'not yet back') return true;
-  return named.some(
-    (first) =>
-      mayOverlap(first, move, 'same machine') ||
-      (atOnce > 1 && mayOverlap(first, move, 'another machine')),
+  if (isBlackout(move)) return state === 'not yet back';
+  const isFurther = furtherMovesOf({ moves }).some(
+    (one) => describeMove(one) === describeMove(move),
   );
+  return isFurther && (state === 'not yet back' || atOnce > 1 || moves.some(isBlackout));
 }
 
 const countsOf = (names: readonly string[]): Readonly<Record<string, number>> =>

@@ -1,124 +1,86 @@
-import * as fc from 'fast-check';
-import { describe, expect, test } from 'vitest';
-import { galera } from '../../clusters/built-in/galera/topology.ts';
-import { faults } from '../../faults/index.ts';
+import { expect, test } from 'vitest';
 import type { SurvivalPromise } from '../../model/product/survival-promise.ts';
-import type { Injection } from '../../model/scenario/schedule.ts';
-import { checkSchedule } from '../../run/phases/chaos/check-schedule.ts';
-import { documentOf } from '../../scenario/files/document-of.ts';
-import { healthySettings, ToyCluster } from '../../testing/simulated/toy-cluster.ts';
-import { toyTopology } from '../../testing/simulated/toy-system.ts';
-import { virtualClock } from '../../testing/simulated/virtual-clock.ts';
+import { refusalOf } from '../../run/preflight/check-scenario.ts';
+import { reportInMemory, toyPromise } from '../../testing/simulated/search-in-memory.ts';
 import { scenarioOfSchedule } from './explore.ts';
-import { type GeneratedSchedule, type Limit, schedulesFrom } from './generate.ts';
-import { withUnpromisedMoves } from './moves.ts';
-import { promiseFor, promiseNamed, searchable } from './subject.ts';
-import { toyPromise } from './testing/toy-promise.ts';
+import { episodesOf } from './fewest-faults.ts';
+import { type GeneratedSchedule, ScheduleGenerator } from './generate.ts';
+import { isBlackout } from './moves.ts';
+import { patternOf } from './sightings.ts';
 
-const toys = (count: number): SurvivalPromise => {
-  const names = Array.from({ length: count }, (_, index) => `toy-${index + 1}`);
-  return toyPromise(toyTopology(new ToyCluster(names, virtualClock(), healthySettings)));
-};
-
-const seeds = fc.integer({ min: 1, max: 2 ** 31 - 1 });
-
-const first = (
-  count: number,
-  promise: SurvivalPromise,
-  seed: number,
-  limit?: Limit,
-): readonly GeneratedSchedule[] => schedulesFrom(promise, seed, limit).take(count).toArray();
-
-/** A fault after recovery starts a new group, because all earlier faults are healed by then. */
-function groupsOf(schedule: readonly Injection[]): readonly (readonly Injection[])[] {
-  const groups: Injection[][] = [];
-  for (const injection of schedule) {
-    if ('recoveredWithinMs' in injection.when || groups.length === 0) groups.push([]);
-    groups.at(-1)?.push(injection);
+/** The first schedules of a search of a correct cluster, each with the machines that its faults hit. */
+async function first(count: number, promise: SurvivalPromise, seed: number) {
+  const generator = new ScheduleGenerator(promise, seed);
+  const all = [];
+  for (let index = 0; index < count; index += 1) {
+    const made = generator.next(index) as GeneratedSchedule;
+    const scenario = scenarioOfSchedule(promise, made);
+    expect(refusalOf(scenario)).toBeUndefined();
+    const { history } = await reportInMemory(scenario, made.seed, { defect: 'none' });
+    generator.learn(made, history);
+    const hit = (at: number) =>
+      history.events.of('injection').find((one) => one.index === at)?.machines ?? [];
+    all.push(made.faults.map((fault, at) => ({ ...fault, machines: hit(at) })));
   }
-  return groups;
+  return all;
 }
 
-const namesIn = ({ target: { selection } }: Injection): readonly string[] =>
-  selection.select === 'named' ? selection.names : [];
+const injectionsOf = async (seed: number) =>
+  (await first(3, toyPromise(), seed)).flat().map(({ injection }) => injection);
 
-test('the same seed gives the same schedules, and another seed gives others', async () => {
-  await fc.assert(
-    fc.property(seeds, (seed) => {
-      const promise = toys(3);
-      const given = (own: number) => first(12, promise, own).map(({ faults }) => faults);
-      expect(given(seed)).toEqual(given(seed));
-      expect(given(seed)).not.toEqual(given(seed + 1));
-    }),
-    { numRuns: 20 },
-  );
+test('the same seed and the same runs give the same schedules, and another seed gives others', async () => {
+  const given = await injectionsOf(1);
+  expect(await injectionsOf(1)).toEqual(given);
+  expect(await injectionsOf(2)).not.toEqual(given);
 });
 
-test('no more machines are targeted between recoveries than the topology guarantees to survive', async () => {
-  await fc.assert(
-    fc.property(seeds, fc.constantFrom(3, 5, 7), (seed, machines) => {
-      const promise = toys(machines);
-      for (const { faults } of first(16, promise, seed)) {
-        for (const group of groupsOf(faults.map(({ injection }) => injection))) {
-          const targeted = new Set(group.flatMap(namesIn));
-          expect(targeted.size).toBeLessThanOrEqual(promise.atOnce);
-          // A fault whose target is chosen at injection time is alone in its group.
-          if (targeted.size === 0) expect(group).toHaveLength(1);
-        }
-      }
-    }),
-    { numRuns: 60 },
-  );
+const mostMachinesIn = async (promise: SurvivalPromise) => {
+  const episodes = (await first(8, promise, 1))
+    .flatMap(episodesOf)
+    .filter(({ length }) => length > 1);
+  const single = episodes.filter((own) => own.every(({ machines }) => machines.length <= 1));
+  return Math.max(...single.map((own) => new Set(own.flatMap(({ machines }) => machines)).size));
+};
+
+test('a second machine is hit in a recovery only if the topology should survive a blackout', async () => {
+  const promise = toyPromise();
+  expect(await mostMachinesIn(promise)).toBeGreaterThan(1);
+  expect(
+    await mostMachinesIn({ ...promise, moves: promise.moves.filter((one) => !isBlackout(one)) }),
+  ).toBe(1);
 });
 
-test('more machines are targeted with the limit beyond', () => {
-  const promise = withUnpromisedMoves(toys(3));
-  const most = first(60, promise, 1, 'beyond').map(({ faults }) =>
-    Math.max(
-      ...groupsOf(faults.map(({ injection }) => injection)).map(
-        (group) => new Set(group.flatMap(namesIn)).size,
-      ),
-    ),
-  );
-  expect(Math.max(...most)).toBeGreaterThan(1);
+test('without events, every move is tried before any is repeated', () => {
+  const promise = toyPromise();
+  const generator = new ScheduleGenerator(promise, 3);
+  const moves = [0, 1, 2].flatMap((index) => generator.next(index)?.faults.map(({ move }) => move));
+  expect(new Set(moves.slice(0, promise.moves.length)).size).toBe(promise.moves.length);
 });
 
-test('every move starts a schedule before any move is reused', async () => {
-  await fc.assert(
-    fc.property(seeds, (seed) => {
-      const promise = toys(3);
-      const { length } = promise.moves;
-      const openings = first(2 * length, promise, seed).map(({ faults }) => faults[0]?.move);
-      expect(new Set(openings.slice(0, length)).size).toBe(length);
-      expect(new Set(openings.slice(length)).size).toBe(length);
-    }),
-    { numRuns: 30 },
-  );
+test('a first fault that is known to fail is not generated again', () => {
+  const generator = new ScheduleGenerator(toyPromise(), 3);
+  const retired: unknown[] = [];
+  for (let made = generator.next(0); made !== undefined; made = generator.next(retired.length)) {
+    expect(made.faults.filter(({ move }) => retired.includes(move))).toEqual([]);
+    retired.push(made.faults[0]?.move);
+    generator.retire(made.faults.slice(0, 1));
+  }
+  expect(retired).toHaveLength(toyPromise().moves.length);
 });
 
-describe.each(searchable())('%s', (name) => {
-  const promise = promiseNamed(name);
-
-  test('every schedule is valid and can be saved as a file', () => {
-    for (const seed of [1, 2, 3]) {
-      for (const made of first(promise.moves.length, promise, seed)) {
-        const scenario = scenarioOfSchedule(promise, made);
-        expect(() => checkSchedule(scenario, faults)).not.toThrow();
-        expect(documentOf(scenario)).not.toHaveProperty('because');
-        expect(made.faults.length).toBeLessThanOrEqual(4);
-      }
-    }
-  });
-
-  test('at least one machine may be targeted, and never all unless there is only one', () => {
-    expect(promise.atOnce).toBeGreaterThan(0);
-    if (promise.machines.length > 1) {
-      expect(promise.atOnce).toBeLessThan(promise.machines.length);
-    }
-  });
+test.each([
+  [
+    '2026-03-01 10:00:01 0 [Note] WSREP: Shifting PRIMARY -> JOINER (TO: 812)',
+    'WSREP: Shifting PRIMARY -> JOINER \\(TO',
+  ],
+  ['1:X 01 Mar 2026 10:00:01.120 # +sdown master db 10.0.0.2 6379', '\\+sdown master db'],
+  ['cache is following main in term 7', 'is following.*in term'],
+  [
+    'ts=2026-03-01T10:00:01Z level=info msg="saved snapshot" index=7 caller=x.go:1 kind=full',
+    'saved snapshot" index.*kind=full',
+  ],
+  ['login with password *** was accepted', 'login with password.*was accepted'],
+  ['10.0.0.2 1772359201', undefined],
+])('the pattern for "%s" has only what stays the same', (line, pattern) => {
+  expect(patternOf(line, new Set(['cache', 'main']))).toBe(pattern);
 });
-
-test('a two-node cluster, which cannot survive a loss, is refused', () =>
-  expect(() =>
-    promiseFor({ topology: galera({ nodes: 2, arbitrators: 0 }), workloads: [] }),
-  ).toThrow('found galera with 2 machines'));

@@ -1,185 +1,205 @@
 import * as fc from 'fast-check';
 import { expect, test } from 'vitest';
 import { HarnessError } from '../../core/errors/errors.ts';
+import { powerCycle } from '../../faults/power/power-cycle.ts';
 import { kill } from '../../faults/process/kill.ts';
 import { rto } from '../../judge/measures/assertions.ts';
-import { measures } from '../../judge/measures/index.ts';
 import { ofFault } from '../../judge/verdict/assertion-modifiers.ts';
-import { type Report, reportOf } from '../../judge/verdict/report.ts';
-import type { Scenario } from '../../model/scenario/scenario.ts';
-import { faultsOf, withSchedule } from '../../model/scenario/scenario.ts';
-import { at } from '../../model/scenario/schedule.ts';
-import { one } from '../../model/scenario/target.ts';
-import type { Job } from '../../run/run-many.ts';
-import { runInMemory } from '../../testing/simulated/run-in-memory.ts';
+import type { Report } from '../../judge/verdict/report.ts';
+import { faultsOf, type Scenario, withSchedule } from '../../model/scenario/scenario.ts';
+import { afterPrevious, afterRecovery, at } from '../../model/scenario/schedule.ts';
+import { named, one, role } from '../../model/scenario/target.ts';
 import {
-  healthySettings,
-  ToyCluster,
-  type ToySettings,
-} from '../../testing/simulated/toy-cluster.ts';
-import { toyTopology } from '../../testing/simulated/toy-system.ts';
-import { virtualClock } from '../../testing/simulated/virtual-clock.ts';
-import { explore, scenarioOfSchedule } from './explore.ts';
-import { schedulesFrom } from './generate.ts';
+  type Flaws,
+  inTurn,
+  reportInMemory,
+  searchInMemory,
+  toyPromise,
+} from '../../testing/simulated/search-in-memory.ts';
+import type { ToySettings } from '../../testing/simulated/toy-cluster.ts';
+import { scenarioOfSchedule } from './explore.ts';
+import { ScheduleGenerator } from './generate.ts';
 import { parseRepeats } from './repeats.ts';
+import { exploreExitCode } from './report/explore.ts';
 import { pinned, shrink } from './shrink.ts';
-import { toyPromise } from './testing/toy-promise.ts';
 
-const topology = toyTopology(
-  new ToyCluster(['toy-1', 'toy-2', 'toy-3'], virtualClock(), healthySettings),
-);
-
-/** A clock on which every run takes a minute. */
-function aMinuteARun() {
-  const clock = virtualClock();
-  let minutes = 0;
-  return {
-    clock: { ...clock, now: () => minutes * 60_000 },
-    pass: () => {
-      minutes += 1;
-    },
-  };
-}
-
-async function inMemory(scenario: Scenario, seed: number, dials: Partial<ToySettings>) {
-  const { schedule, expect: expected, timing, waivers } = scenario;
-  const { history } = await runInMemory({
-    dials,
-    schedule,
-    expect: expected,
-    seed,
-    timing,
-    waivers,
+test('a correct cluster has no finding, and the search goes on to faults in its recoveries', async () => {
+  const found = await searchInMemory({ defect: 'none' }, { seed: 7, runs: 9 });
+  const { runs, endedBy, findings, coverage, moments } = found;
+  expect({ endedBy, findings, exit: exploreExitCode(found) }).toEqual({
+    endedBy: 'time',
+    findings: [],
+    exit: 0,
   });
-  return reportOf(history, measures);
-}
-
-/** Stands in for `runMany`. */
-const inTurn = (reportFor: (scenario: Scenario, seed: number) => Promise<Report>) =>
-  async function* <J extends Job>(jobs: Iterable<J>) {
-    for (const job of jobs) {
-      yield await reportFor(job.scenario, job.seed ?? Number.NaN).then(
-        (report) => ({ job, report }),
-        (error: unknown) => ({ job, error }),
-      );
-    }
-  };
-
-const searchIn = (dials: Partial<ToySettings>, seed: number, minutes: number) => {
-  const time = aMinuteARun();
-  return explore({
-    promise: toyPromise(topology),
-    seed,
-    forMs: minutes * 60_000,
-    clock: time.clock,
-    run: inTurn((scenario, own) => {
-      time.pass();
-      return inMemory(scenario, own, dials);
-    }),
-  });
-};
-
-test('a correct cluster keeps its guarantees under every schedule, and the coverage is reported', async () => {
-  const { runs, endedBy, violation, coverage } = await searchIn({}, 7, 24);
-  expect({ endedBy, violation }).toEqual({ endedBy: 'time', violation: undefined });
-  expect(runs).toHaveLength(24);
-  expect(runs.filter(({ verdict }) => verdict !== 'pass')).toEqual([]);
-  // Three rounds of all eight moves.
-  expect(coverage.rows.every(({ tried }) => (tried['all well'] ?? 0) >= 3)).toBe(true);
-  expect(coverage.triedCells).toBeGreaterThan(coverage.rows.length);
-  expect(coverage.cells).toBeGreaterThan(coverage.triedCells);
+  expect(runs).toHaveLength(9);
+  expect(coverage.rows.every(({ tried }) => (tried['all well'] ?? 0) > 0)).toBe(true);
+  expect(coverage.rows.some(({ tried }) => (tried['not yet back'] ?? 0) > 0)).toBe(true);
+  expect(moments.hit.length).toBeGreaterThan(10);
+  // These lines come on a timer, so they mark no stage of a recovery.
+  expect(moments.seen.join()).toContain('GET /metrics');
+  expect(moments.hit.join()).not.toContain('GET /metrics');
 });
 
 test.each<[string, Partial<ToySettings>, string]>([
   ['late replication', { replication: 'late' }, 'lost-writes'],
-  ['two that lead', { primaries: 'two' }, 'two-primaries'],
+  ['split brain', { primaries: 'two' }, 'two-primaries'],
   ['an election that never comes', { recovery: 'never' }, 'longest-outage'],
   ['writes that failed and are there', { failedWrites: 'applies' }, 'phantoms'],
-])('%s is found within 30 minutes and shrunk to one or two faults', async (_, dials, measure) => {
-  for (const seed of [1, 2, 3]) {
-    const { violation, violating } = await searchIn(dials, seed, 30);
-    expect(violation?.measures).toContain(measure);
-    if (violating === undefined) throw new Error('nothing was found');
-    const { scenario, made: found } = violating;
-    const shrunk = await shrink({
-      scenario,
-      seed: found.seed,
-      violation,
-      repeats: parseRepeats('1'),
-      run: inTurn((candidate, own) => inMemory(candidate, own, dials)),
-    });
-    expect(shrunk.outcome).toBe('shrunk');
-    expect(shrunk.scenario.schedule.length).toBeLessThanOrEqual(2);
-    expect(shrunk.scenario.schedule.length).toBeLessThanOrEqual(scenario.schedule.length);
-    const again = await inMemory(shrunk.scenario, found.seed, dials);
-    expect(again.verdict.kind).toBe('fail');
+])('%s is found, shrunk to one fault, and confirmed', async (_, dials, measure) => {
+  for (const seed of [1, 2]) {
+    const { findings, endedBy } = await searchInMemory({ dials }, { seed, runs: 30 });
+    expect(endedBy).toBe('violation');
+    expect(findings).toMatchObject([
+      {
+        measures: expect.arrayContaining([measure]),
+        faults: [expect.any(String)],
+        status: 'confirmed',
+        failed: 3,
+      },
+    ]);
   }
 });
 
-test('runs that cannot be carried out end a search without a violation', async () => {
-  const time = aMinuteARun();
+test('a defect with a narrow moment is found, and its saved scenario fails at that moment', async () => {
+  const saved: Scenario[] = [];
+  const flaws: Flaws = { defect: 'directory-not-synced' };
+  const { findings } = await searchInMemory(flaws, {
+    seed: 1,
+    runs: 60,
+    save: ({ scenario }) => ({ file: `${saved.push(scenario)}.yaml` }),
+  });
+  expect(findings).toMatchObject([{ status: 'confirmed', file: '1.yaml' }]);
+  expect(findings[0]?.likelyCause.join()).toContain('there is no snapshot');
+  const [scenario] = saved;
+  if (scenario === undefined) throw new Error('nothing was saved');
+  expect(scenario.schedule.map(({ event }) => event !== undefined)).toEqual([false, true]);
+  expect((await reportInMemory(scenario, 99, flaws)).verdict.kind).toBe('fail');
+  expect((await reportInMemory(scenario, 99, { defect: 'none' })).verdict.kind).toBe('pass');
+});
+
+test('a search that goes on has one finding for each cause, with all its schedules', async () => {
+  const dials = { replication: 'late' } as const;
+  const { findings, runs } = await searchInMemory(
+    { dials },
+    { seed: 2, runs: 40, afterFinding: 'continue' },
+  );
+  const failed = runs.filter(({ verdict }) => verdict === 'fail').map(({ index }) => index);
+  expect(
+    findings.flatMap(({ schedules }) => schedules).toSorted((one, other) => one - other),
+  ).toEqual(failed);
+  expect(failed.length).toBeGreaterThan(findings.length);
+  // Kills, stops and power cuts of the primary all lose writes.
+  expect(findings.filter(({ faults }) => faults.length === 1)).toHaveLength(1);
+});
+
+test('a waived failure is no finding', async () => {
+  const waivers = [{ measure: 'lost-writes', reason: 'Replication is asynchronous.' }];
+  const promise = { ...toyPromise(), waivers };
+  const flaws = { dials: { replication: 'late' } } as const;
+  expect((await searchInMemory(flaws, { seed: 1, runs: 3 })).findings).toHaveLength(1);
+  expect((await searchInMemory(flaws, { seed: 1, runs: 3, promise })).findings).toEqual([]);
+});
+
+test('a violation at the end of the budget is a finding, and says that it is not confirmed', async () => {
+  const found = await searchInMemory({ dials: { replication: 'late' } }, { seed: 1, runs: 1 });
+  expect(found.findings).toMatchObject([{ status: 'unfinished', failed: 1, runs: 1 }]);
+  expect([found.tookMs, exploreExitCode(found)]).toEqual([1, 1]);
+});
+
+test('a violation that does not show again has that rate', async () => {
+  let count = 0;
+  const run = inTurn((scenario, seed) => {
+    count += 1;
+    return reportInMemory(scenario, seed, count === 1 ? { dials: { replication: 'late' } } : {});
+  });
+  const { findings } = await searchInMemory({}, { seed: 1, runs: 1, run });
+  expect(findings).toMatchObject([{ status: 'rare', failed: 1, runs: 6 }]);
+});
+
+test('work shards run different schedules, and try different moments first', async () => {
+  const shard = (rest: number) =>
+    searchInMemory({ defect: 'none' }, { seed: 5, runs: 5, isOwn: (index) => index % 2 === rest });
+  const [even, odd] = [await shard(0), await shard(1)];
+  expect(even.runs.map(({ index }) => index)).toEqual([0, 2, 4, 6, 8]);
+  expect(odd.runs.map(({ index }) => index)).toEqual([1, 3, 5, 7, 9]);
+  expect(Math.min(even.moments.hit.length, odd.moments.hit.length)).toBeGreaterThan(3);
+  expect(even.moments.hit.filter((key) => odd.moments.hit.includes(key))).toEqual([]);
+});
+
+test('runs that cannot be carried out end a search without a finding', async () => {
   const search = (run: () => Promise<Report>) =>
-    explore({
-      promise: toyPromise(topology),
-      seed: 1,
-      forMs: 3_600_000,
-      clock: time.clock,
-      run: inTurn(run),
-    });
-  const interrupted = await inMemory(scenarioOfFirst(), 1, {});
-  const broken = { ...interrupted, verdict: { ...interrupted.verdict, kind: 'error' as const } };
+    searchInMemory({}, { seed: 1, runs: 1, run: inTurn(run) });
+  const sound = await reportInMemory(scenarioOfFirst(), 1, {});
+  const broken = { ...sound, verdict: { ...sound.verdict, kind: 'error' as const } };
   const three = await search(async () => broken);
-  expect(three).toMatchObject({ endedBy: 'errors', violation: undefined });
+  expect(three).toMatchObject({ endedBy: 'errors', findings: [] });
   expect(three.runs).toHaveLength(3);
 
   let begun = 0;
   const later = await search(async () => {
     begun += 1;
     if (begun > 1) throw new HarnessError('ENGINE', 'Docker is gone', { hint: '' });
-    return interrupted;
+    return sound;
   });
-  expect(later).toMatchObject({ endedBy: 'errors', violation: undefined });
+  expect(later).toMatchObject({ endedBy: 'errors', findings: [] });
   expect(later.runs.map(({ verdict }) => verdict)).toEqual(['pass', 'error']);
   expect(later.runs.at(-1)?.because).toBe('Docker is gone');
 });
 
 function scenarioOfFirst(): Scenario {
-  const promise = toyPromise(topology);
-  const [made] = schedulesFrom(promise, 1).take(1).toArray();
+  const promise = toyPromise();
+  const made = new ScheduleGenerator(promise, 1).next(0);
   if (made === undefined) throw new Error('no schedule');
   return scenarioOfSchedule(promise, made);
 }
 
-test('a scenario that does not fail again is not shrunk', async () => {
-  const scenario = scenarioOfFirst();
-  const shrunk = await shrink({
+const shrunkIn = (flaws: Flaws, scenario: Scenario, measure: string, repeats = '1') =>
+  shrink({
     scenario,
     seed: 1,
-    repeats: parseRepeats('2/3'),
-    violation: { measures: ['lost-writes'], because: 'lost' },
-    run: inTurn((candidate, seed) => inMemory(candidate, seed, {})),
+    repeats: parseRepeats(repeats),
+    violation: { measures: [measure], because: '' },
+    run: inTurn((candidate, seed) => reportInMemory(candidate, seed, flaws)),
   });
-  expect(shrunk).toMatchObject({ outcome: 'not-shown', runs: 2, scenario });
+
+test('a scenario that does not fail again is not shrunk', async () => {
+  const scenario = scenarioOfFirst();
+  expect(await shrunkIn({}, scenario, 'lost-writes', '2/3')).toMatchObject({
+    outcome: 'not-shown',
+    runs: 2,
+    scenario,
+  });
 });
 
 test('a failure of another measure does not count as the same violation', async () => {
-  const { violating } = await searchIn({ replication: 'late' }, 1, 30);
-  if (violating === undefined) throw new Error('nothing was found');
-  const shrunk = await shrink({
-    scenario: violating.scenario,
-    seed: violating.made.seed,
-    repeats: parseRepeats('1'),
-    violation: { measures: ['two-primaries'], because: 'two led' },
-    run: inTurn((candidate, seed) => inMemory(candidate, seed, { replication: 'late' })),
-  });
-  expect(shrunk.outcome).toBe('not-shown');
+  const flaws = { dials: { replication: 'late' } } as const;
+  expect((await shrunkIn(flaws, scenarioOfFirst(), 'lost-writes')).outcome).toBe('shrunk');
+  expect((await shrunkIn(flaws, scenarioOfFirst(), 'two-primaries')).outcome).toBe('not-shown');
+});
+
+test('a fault that fails at any moment is shrunk to one without its event', async () => {
+  const schedule = [
+    at(1_000, kill({ downFor: 2_000 }), named('toy-3')),
+    afterRecovery(kill({ downFor: 2_000 }), role('replica')),
+    afterPrevious(powerCycle({ offFor: 4_000 }), role('primary'), { event: { role: 'replica' } }),
+  ];
+  const { scenario } = await shrunkIn(
+    { dials: { replication: 'late' } },
+    { ...scenarioOfFirst(), schedule },
+    'lost-writes',
+  );
+  expect(scenario.schedule).toEqual([
+    {
+      ...afterRecovery(powerCycle({ offFor: 1 }), role('primary')),
+      fault: expect.objectContaining({ kind: 'power-cycle' }),
+    },
+  ]);
 });
 
 test('a fault that was not verified does not count as tried', async () => {
-  const { runs, coverage, violation } = await searchIn({ faults: 'ignored' }, 3, 8);
-  expect(violation).toBeUndefined();
-  expect(runs.map(({ verdict }) => verdict)).toEqual(runs.map(() => 'unknown'));
-  expect(coverage.triedCells).toBe(0);
+  const found = await searchInMemory({ dials: { faults: 'ignored' } }, { seed: 3, runs: 4 });
+  expect(found.runs.map(({ verdict }) => verdict)).toEqual(Array(4).fill('unknown'));
+  expect([found.coverage.triedCells, found.findings, exploreExitCode(found)]).toEqual([0, [], 2]);
 });
 
 test('the choices of the seed stay the same when another fault is dropped', async () => {

@@ -1,8 +1,9 @@
 import * as fc from 'fast-check';
 import { describe, expect, test } from 'vitest';
 import { UsageError } from '../../core/errors/errors.ts';
+import { ddmin } from './fewest-faults.ts';
 import { parseRepeats, repeated } from './repeats.ts';
-import { ddmin, shortest } from './shrink.ts';
+import { shortest } from './shrink.ts';
 
 const items = fc
   .integer({ min: 1, max: 9 })

@@ -1,11 +1,11 @@
 import { sum } from '../../core/lists.ts';
-import { nounFor } from '../../core/text/wording.ts';
 import type { Report } from '../../judge/verdict/report.ts';
 import type { Scenario } from '../../model/scenario/scenario.ts';
-import { faultsOf, type KeptFault, withSchedule } from '../../model/scenario/scenario.ts';
+import { type KeptFault, withSchedule } from '../../model/scenario/scenario.ts';
 import { named } from '../../model/scenario/target.ts';
 import { planFaults } from '../../run/phases/chaos/plan-faults.ts';
 import type { Job, Outcome } from '../../run/run-many.ts';
+import { fewestFaults, type Shows } from './fewest-faults.ts';
 import { type RepeatResult, type Repeats, repeated } from './repeats.ts';
 import { reproduces, type Violation, violationIn } from './violation.ts';
 
@@ -47,6 +47,7 @@ export async function shrink(options: ShrinkOptions): Promise<Shrunk> {
   const { seed, repeats, run, onStep = () => {}, onSmaller = () => {} } = options;
   const whole = pinned(options.scenario, seed);
   let { violation } = options;
+  let failed: Report | undefined;
   const steps: Step[] = [];
   const known = new Map<string, boolean>();
 
@@ -54,7 +55,9 @@ export async function shrink(options: ShrinkOptions): Promise<Shrunk> {
     for await (const outcome of run(withSeedsFrom(scenario, seed))) {
       if ('error' in outcome) throw outcome.error;
       violation ??= violationIn(outcome.report);
-      yield violation !== undefined && reproduces(outcome.report, violation);
+      const hasFailed = violation !== undefined && reproduces(outcome.report, violation);
+      if (hasFailed) failed ??= outcome.report;
+      yield hasFailed;
     }
   }
   const shows = async (scenario: Scenario, what: string): Promise<boolean> => {
@@ -77,12 +80,8 @@ export async function shrink(options: ShrinkOptions): Promise<Shrunk> {
   });
 
   if (!(await shows(whole, 'with all faults'))) return end('not-shown', options.scenario);
-  const fewer = await ddmin(faultsOf(whole), (part) =>
-    shows(withSchedule(whole, part), `with only ${describeFaults(part)}`),
-  );
-  const shorter = await shortened(fewer, (injections, what) =>
-    shows(withSchedule(whole, injections), what),
-  );
+  const showsWith: Shows = (faults, what) => shows(withSchedule(whole, faults), what);
+  const shorter = await shortened(await fewestFaults(whole, showsWith, failed), showsWith);
   return end('shrunk', withSchedule(whole, shorter));
 }
 
@@ -112,7 +111,7 @@ export function pinned(scenario: Scenario, seed: number): Scenario {
 /** Shortens each fault in turn as far as possible. */
 async function shortened(
   injections: readonly KeptFault[],
-  shows: (injections: readonly KeptFault[], what: string) => Promise<boolean>,
+  shows: Shows,
 ): Promise<readonly KeptFault[]> {
   let all = injections;
   for (const position of injections.keys()) {
@@ -132,9 +131,6 @@ const lastingFor = ({ was, injection }: KeptFault, lastsMs: number): KeptFault =
   was,
   injection: { ...injection, fault: { ...injection.fault, lastsMs } },
 });
-
-const describeFaults = (injections: readonly KeptFault[]): string =>
-  `${nounFor(injections.length, 'fault')} ${injections.map(({ was }) => was + 1).join(', ')}`;
 
 /** The shortest fault that is tried. Verifying a fault takes about this long. */
 const LEAST_MS = 500;
@@ -162,55 +158,4 @@ export async function shortest(
     else tooShort = tried;
   }
   return enough;
-}
-
-/**
- * Delta debugging: finds a part of a list that still fails, and no longer fails if any one item is
- * removed. The whole list must be known to fail. It follows Zeller and Hildebrandt's ddmin
- * ("Simplifying and Isolating Failure-Inducing Input", 2002).
- */
-export async function ddmin<T>(
-  all: readonly T[],
-  shows: (part: readonly T[]) => Promise<boolean>,
-): Promise<readonly T[]> {
-  let left = all;
-  let pieces = Math.min(2, all.length);
-  while (left.length > 1) {
-    const parts = split(left, pieces);
-    const subset = await first(parts, shows);
-    if (subset !== undefined) {
-      left = subset;
-      pieces = Math.min(2, left.length);
-      continue;
-    }
-    // With two parts, each complement is the other part, which was already tried.
-    const rests =
-      pieces === 2 ? [] : parts.map((part) => left.filter((item) => !part.includes(item)));
-    const rest = await first(rests, shows);
-    if (rest !== undefined) {
-      left = rest;
-      pieces = Math.max(pieces - 1, 2);
-      continue;
-    }
-    if (pieces >= left.length) return left;
-    pieces = Math.min(2 * pieces, left.length);
-  }
-  return left;
-}
-
-async function first<T>(
-  parts: readonly (readonly T[])[],
-  shows: (part: readonly T[]) => Promise<boolean>,
-): Promise<readonly T[] | undefined> {
-  for (const part of parts) if (await shows(part)) return part;
-  return undefined;
-}
-
-function split<T>(items: readonly T[], pieces: number): readonly (readonly T[])[] {
-  return Array.from({ length: pieces }, (_, piece) =>
-    items.slice(
-      Math.floor((piece * items.length) / pieces),
-      Math.floor(((piece + 1) * items.length) / pieces),
-    ),
-  );
 }

@@ -9,12 +9,15 @@ import {
 import { monotonicClock } from '../../../core/async/clock.ts';
 import { UsageError } from '../../../core/errors/errors.ts';
 import { makeFolder } from '../../../core/errors/write-errors.ts';
+import { PROJECT_FILE } from '../../../core/user-files/project-file.ts';
 import type { SurvivalPromise } from '../../../model/product/survival-promise.ts';
 import type { Scenario } from '../../../model/scenario/scenario.ts';
 import { isInShard, type Shard } from '../../../model/scenario/shard.ts';
 import { newSeed } from '../../../run/run-id.ts';
 import { inSeries, makeSeriesFolder, runMany } from '../../../run/run-many.ts';
+import { saveScenario } from '../../../run/selection/save.ts';
 import { writeResultFile } from '../../../run/store/report-file.ts';
+import { headerOf } from '../../../scenario/header.ts';
 import { type ExploreOptions, explore } from '../../../tools/search/explore.ts';
 import { withUnpromisedMoves } from '../../../tools/search/moves.ts';
 import {
@@ -23,6 +26,7 @@ import {
   exploreExitCode,
   exploreJson,
   exploreReport,
+  rateOf,
 } from '../../../tools/search/report/explore.ts';
 import { searchSubject } from '../../../tools/search/subject.ts';
 import {
@@ -40,6 +44,7 @@ interface ExploreFlags extends ShardFlags {
   readonly dryRun?: true;
   readonly for: number;
   readonly seed?: number;
+  readonly keepGoing?: true;
   readonly beyond?: true;
   readonly config: Configs;
   readonly profile?: string;
@@ -48,16 +53,25 @@ interface ExploreFlags extends ShardFlags {
   readonly json?: true;
 }
 
-/** `blackstart explore`: runs random schedules until one violates a guarantee or time runs out. */
+/** `blackstart explore`: searches for the faults and the moments at which a cluster fails. */
 export function exploreCommand(exit: (code: number) => void): Command {
   const command = new Command('explore')
-    .argument('<topology>', 'a topology name, or a scenario whose topology and workloads are used')
+    .argument(
+      '[topology]',
+      'a topology name, or a scenario or file whose topology and workloads are used',
+      PROJECT_FILE,
+    )
     .addOption(
       new Option('--for <time>', 'time budget; no run is started that would exceed it')
         .argParser(timeSpan)
         .default(30 * 60_000, '30m'),
     )
-    .option('--seed <number>', 'seed for all schedules and their random choices', wholeNumber)
+    .option(
+      '--seed <number>',
+      'seed for the random choices of the search and its runs',
+      wholeNumber,
+    )
+    .option('--keep-going', 'go on after a finding, until the time is over')
     .option('--beyond', 'also inject faults that the topology is not designed to survive')
     .addOption(configOption())
     .addOption(profileOption())
@@ -91,29 +105,29 @@ export function exploreCommand(exit: (code: number) => void): Command {
 
 const EXAMPLES = `
 Examples:
-  blackstart explore galera --for 30m --seed 7      the same seed gives the same schedules
+  blackstart explore --keep-going                   search the project of blackstart.yaml for 30 minutes
+  blackstart explore galera --for 10m --seed 7      stop at the first finding
   blackstart explore control-plane --profile kolla  with Kolla-Ansible's configuration
   blackstart explore galera --config galera=my-change --for 1h
   blackstart explore incident.yaml                  use this file's topology and workloads
   blackstart explore redis-sentinel --beyond        include faults that it need not survive
-  blackstart shrink reports/explore-.../runs/...    afterwards, reduce a failing run
 
-Every schedule is saved as a scenario file. docs/explore.md lists the guarantees of each topology.
-Exit codes: 0 no violation, 1 a violation, 2 unknown, 3 error, 64 wrong usage.`;
+Every finding is saved as a scenario file. docs/explore.md lists the faults for each topology.
+Exit codes: 0 no finding, 1 a finding, 2 unknown, 3 error, 64 wrong usage.`;
 
 interface Subject {
   readonly name: string;
   readonly promise: SurvivalPromise;
 }
 
-interface Where extends Pick<ExploreOptions, 'isOwn' | 'onRun'> {
+interface Where extends Pick<ExploreOptions, 'isOwn' | 'done' | 'onRun'> {
   readonly folder: string;
 }
 
 async function exploration(
   { name, promise }: Subject,
   flags: ExploreFlags,
-  { folder, isOwn = () => true, onRun }: Where,
+  { folder, onRun, ...share }: Where,
 ): Promise<ExplorationReport> {
   const { seed = newSeed(), config, profile } = flags;
   const limit = flags.beyond === true ? 'beyond' : 'promised';
@@ -124,9 +138,9 @@ async function exploration(
   const result = await explore({
     promise,
     seed,
-    limit,
     signal,
-    isOwn,
+    ...share,
+    afterFinding: flags.keepGoing === true ? 'continue' : 'stop',
     forMs: flags.for,
     clock: monotonicClock,
     run: (attempts) =>
@@ -137,12 +151,24 @@ async function exploration(
         progress,
         confirm,
         signal,
-        onStart: ({ made, scenario }) => progress(`schedule ${made.index + 1}: ${scenario.title}`),
-        saveAs: ({ made, scenario }) => ({
-          path: join(schedules, `${scenario.name}.yaml`),
-          remarks: [`Schedule ${made.index + 1} of a search; its own seed is ${made.seed}.`],
-        }),
+        recordsRenames: true,
+        onStart: ({ purpose }) => progress(purpose),
+        saveAs: ({ made, scenario }) =>
+          made && {
+            path: join(schedules, `${scenario.name}.yaml`),
+            remarks: [`Schedule ${made.index + 1} of a search; its own seed is ${made.seed}.`],
+          },
       }),
+    save: ({ finding, scenario, seed: own }) => {
+      const file = relative(process.cwd(), join(folder, `${scenario.name}.yaml`));
+      const remarks = [
+        finding.because.replaceAll(/\s+/g, ' '),
+        `This scenario ${rateOf(finding)}.`,
+      ];
+      if (!saveScenario(file, scenario, remarks)) return {};
+      const run = { run: '', seed: own, startedAt: 0, versions: {}, config, profile };
+      return { file, replay: headerOf({ ...scenario, file }, run).replay };
+    },
     onRun: (explored, tried) => {
       progress(exploredLine(explored));
       onRun?.(explored, tried);
@@ -174,18 +200,20 @@ async function exploreShard(
     seed,
     'time budget': flags.for,
     '--beyond': flags.beyond && 'given',
+    '--keep-going': flags.keepGoing && 'given',
   });
   using open = openShard<ShardExploration>({ command: 'explore', shard, job, reports });
-  const earlier = open.earlier?.runs.filter(({ verdict }) => verdict !== 'error') ?? [];
+  const earlier =
+    open.earlier?.runs.filter(({ verdict }) => verdict !== 'error' && verdict !== 'fail') ?? [];
   const [runs, tried] = [[...earlier], [...(open.earlier?.tried ?? [])]];
   const {
     runs: _,
     coverage: __,
-    violating: ___,
     ...report
   } = await exploration(subject, flags, {
     folder: open.folder,
-    isOwn: (index) => isInShard(shard, index) && !earlier.some((run) => run.index === index),
+    isOwn: (index) => isInShard(shard, index),
+    done: earlier.map(({ index }) => index),
     onRun: (run, more) => {
       runs.push(run);
       tried.push(...more);
@@ -215,6 +243,7 @@ function usableScenario(
 const repeatCommand = (name: string, flags: ExploreFlags, seed: number): string =>
   [
     `blackstart explore ${name} --for ${flags.for / 1_000}s --seed ${seed}`,
+    ...(flags.keepGoing === true ? ['--keep-going'] : []),
     ...(flags.beyond === true ? ['--beyond'] : []),
     ...(flags.suites === undefined ? [] : [`--suites ${flags.suites}`]),
     ...(flags.profile === undefined ? [] : [`--profile ${flags.profile}`]),

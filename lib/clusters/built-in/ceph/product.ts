@@ -12,13 +12,7 @@ import {
   stopping,
   withRole,
 } from '../../../faults/moves.ts';
-import {
-  noPhantoms,
-  nothingCorrupt,
-  nothingDiverged,
-  nothingLost,
-  twoPrimaries,
-} from '../../../judge/measures/assertions.ts';
+import { twoPrimaries } from '../../../judge/measures/assertions.ts';
 import type { Costs } from '../../../model/product/loss.ts';
 import type { Product } from '../../../model/product/product.ts';
 import type { ProductPromise } from '../../../model/product/survival-promise.ts';
@@ -54,7 +48,7 @@ const cephGuarantees: ProductPromise = {
     topology: ceph(),
     workloads: [objects({ ratePerSecond: 50 }), block({ ratePerSecond: 20 })],
   }),
-  hosts: 'osd',
+  hosts: ['osd'],
   moves: [
     killing(serviceOf('osd', withRole('primary')), between(3, 10)),
     stopping(serviceOf('osd', withRole('replica')), between(3, 10)),
@@ -66,7 +60,7 @@ const cephGuarantees: ProductPromise = {
     losingPackets(oneMachine, between(3, 8)),
     cuttingPower(group(named('ceph-1', 'ceph-2', 'ceph-3')), between(2, 5)),
   ],
-  expect: [nothingLost, noPhantoms, nothingDiverged, twoPrimaries.never, nothingCorrupt],
+  expect: [twoPrimaries.never],
   without: [],
 };
 

@@ -9,12 +9,7 @@ import {
   serviceOf,
   withRole,
 } from '../../../faults/moves.ts';
-import {
-  noPhantoms,
-  nothingDiverged,
-  nothingLost,
-  twoPrimaries,
-} from '../../../judge/measures/assertions.ts';
+import { twoPrimaries } from '../../../judge/measures/assertions.ts';
 import type { Product } from '../../../model/product/product.ts';
 import type { ProductPromise } from '../../../model/product/survival-promise.ts';
 import { all } from '../../../model/scenario/target.ts';
@@ -28,6 +23,7 @@ import { controlPlane } from './topology.ts';
 /** The guarantees that its suites verify, and no others. */
 const controlPlanePromise: ProductPromise = {
   usual: () => ({ topology: controlPlane({}), workloads: cloud }),
+  hosts: ['keepalived'],
   moves: [
     cuttingPower(withRole('primary', 'edge'), between(8, 20)),
     cuttingPower(oneMachine, between(8, 20)),
@@ -37,7 +33,7 @@ const controlPlanePromise: ProductPromise = {
     killing(serviceOf('haproxy', withRole('primary', 'edge')), between(2, 6)),
     cuttingPowerWithStaggeredReturn(group(all({ of: 'edge' })), between(3, 8)),
   ],
-  expect: [nothingLost, noPhantoms, nothingDiverged, twoPrimaries.never],
+  expect: [twoPrimaries.never],
   timing: { steadyMs: seconds(2), recoverWithinMs: seconds(120), observeEveryMs: 250 },
   without: [
     'partitions of controllers: VRRP has no quorum, so each side elects a VRRP master',

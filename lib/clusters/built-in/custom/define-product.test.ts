@@ -107,7 +107,8 @@ test('a search without `survives` reports that it is missing, and what it is for
   const bare = defineProduct({ ...least, name: 'unpromised' });
   const words = /definition of unpromised has no 'survives'.* assertions that must still hold/;
   expect(() => promiseNamed('unpromised')).toThrow(words);
-  expect(() => promiseFor({ topology: bare(), workloads: [] })).toThrow(words);
+  // A scenario has the load, and its obligations need no assertion.
+  expect(promiseFor({ topology: bare(), workloads: [] }).moves).not.toEqual([]);
 });
 
 test.each([

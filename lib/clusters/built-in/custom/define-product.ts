@@ -9,17 +9,7 @@ import { folder, folders } from '../../../core/schema/folder.ts';
 import { keysAt } from '../../../core/schema/path.ts';
 import { type Builder, recipe } from '../../../core/schema/recipe.ts';
 import { nearest } from '../../../core/text/suggest.ts';
-import {
-  between,
-  cuttingPower,
-  isolating,
-  killing,
-  oneMachine,
-  pausing,
-  rebooting,
-  stopping,
-  unplugging,
-} from '../../../faults/moves.ts';
+import { between, movesOnOneMachine } from '../../../faults/moves.ts';
 import type { FileKind } from '../../../model/product/file-kind.ts';
 import { type Costs, costOfLeader } from '../../../model/product/loss.ts';
 import {
@@ -152,12 +142,7 @@ const costOfPrimary =
     return costOfLeader('the primary', loss, { minMs: least, maxMs, parts });
   };
 
-const moves = new Map(
-  [killing, stopping, pausing, cuttingPower, rebooting, isolating, unplugging].map((move) => {
-    const made = move(oneMachine, between(1, 12));
-    return [made.kind, made] as const;
-  }),
-);
+const moves = new Map(movesOnOneMachine(between(1, 12)).map((move) => [move.kind, move]));
 
 /** The product's guarantee: a minority of the machines may fail, by these faults. */
 const promiseOf = (

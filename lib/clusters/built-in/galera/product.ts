@@ -15,12 +15,7 @@ import {
   unplugging,
 } from '../../../faults/moves.ts';
 import type { TickSource } from '../../../history/instant.ts';
-import {
-  noPhantoms,
-  nothingDiverged,
-  nothingLost,
-  twoPrimaries,
-} from '../../../judge/measures/assertions.ts';
+import { twoPrimaries } from '../../../judge/measures/assertions.ts';
 import type { Machine } from '../../../model/cluster/machine.ts';
 import { watchCounter } from '../../../model/cluster/watch-counter.ts';
 import type { Layers } from '../../../model/product/layers.ts';
@@ -72,7 +67,7 @@ const galeraGuarantees: ProductPromise = {
     cuttingPower(group(majority()), between(2, 10)),
     restarting(inTurn()),
   ],
-  expect: [nothingLost, noPhantoms, nothingDiverged, twoPrimaries.never],
+  expect: [twoPrimaries.never],
   without: [],
 };
 

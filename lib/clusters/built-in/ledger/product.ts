@@ -9,7 +9,6 @@ import {
   restarting,
   stopping,
 } from '../../../faults/moves.ts';
-import { noPhantoms, nothingLost } from '../../../judge/measures/assertions.ts';
 import type { Product } from '../../../model/product/product.ts';
 import type { ProductPromise } from '../../../model/product/survival-promise.ts';
 import { set } from '../../../workloads/set.ts';
@@ -21,7 +20,7 @@ const ledgerPromise: ProductPromise = {
     topology: ledger({ flush: 'before' }),
     workloads: [set({ on: 'ledger', ratePerSecond: 200 })],
   }),
-  hosts: 'ledger',
+  hosts: ['ledger'],
   moves: [
     killing(oneMachine, between(0.5, 3)),
     stopping(oneMachine, between(0.5, 3)),
@@ -30,7 +29,6 @@ const ledgerPromise: ProductPromise = {
     rebooting(oneMachine, between(1, 3)),
     restarting(oneMachine),
   ],
-  expect: [nothingLost, noPhantoms],
   timing: { steadyMs: seconds(1), stabilityMs: seconds(1), recoverWithinMs: seconds(30) },
   atOnce: () => 1,
   without: ['availability during a fault: there is only one machine'],

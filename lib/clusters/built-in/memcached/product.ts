@@ -1,7 +1,7 @@
 import { z } from 'zod';
 import { seconds } from '../../../core/text/duration.ts';
 import { between, cuttingPower, killing, oneMachine, only } from '../../../faults/moves.ts';
-import { noPhantoms, noStaleReads } from '../../../judge/measures/assertions.ts';
+import { noStaleReads } from '../../../judge/measures/assertions.ts';
 import type { Product } from '../../../model/product/product.ts';
 import type { Recovery } from '../../../model/product/recovery.ts';
 import type { ProductPromise } from '../../../model/product/survival-promise.ts';
@@ -16,7 +16,7 @@ import { memcached } from './topology.ts';
 const memcachedPromise: ProductPromise = {
   usual: () => ({ topology: memcached(), workloads: [cache({ keys: 25 })] }),
   moves: [killing(only('memcached'), between(10, 15)), cuttingPower(oneMachine, between(10, 15))],
-  expect: [noStaleReads, noPhantoms],
+  expect: [noStaleReads],
   timing: { steadyMs: seconds(2), stabilityMs: seconds(2) },
   atOnce: () => 1,
   without: [

@@ -9,7 +9,7 @@ import {
   stopping,
   withRole,
 } from '../../../faults/moves.ts';
-import { noPhantoms, nothingLost, twoPrimaries } from '../../../judge/measures/assertions.ts';
+import { twoPrimaries } from '../../../judge/measures/assertions.ts';
 import { type DurabilitySetting, type Loss, NO_LOSS } from '../../../model/product/durability.ts';
 import type { Layers } from '../../../model/product/layers.ts';
 import { type ConfigTexts, lastOf } from '../../../model/product/parsed-setting.ts';
@@ -53,8 +53,8 @@ const pacemakerPromise: ProductPromise = {
     ),
     ...[cuttingPower, stopping, rebooting].map((move) => move(oneMachine, between(1, 12))),
   ],
-  expect: [nothingLost, noPhantoms, twoPrimaries.never],
-  hosts: PACEMAKER,
+  expect: [twoPrimaries.never],
+  hosts: [PACEMAKER],
   atOnce: (nodes) => Math.max(1, Math.ceil(nodes / 2) - 1),
   without: ['faults on the power switch and the storage: neither is redundant'],
 };

@@ -13,7 +13,7 @@ import {
   stallingDisk,
   withRole,
 } from '../../../faults/moves.ts';
-import { noPhantoms, nothingLost, twoPrimaries } from '../../../judge/measures/assertions.ts';
+import { twoPrimaries } from '../../../judge/measures/assertions.ts';
 import type { Layers } from '../../../model/product/layers.ts';
 import { type Costs, costOfLeader } from '../../../model/product/loss.ts';
 import { lastOf } from '../../../model/product/parsed-setting.ts';
@@ -56,7 +56,6 @@ const rabbitmqTimers = (layers: Layers): readonly PeriodicTimer[] => [
 
 /** RabbitMQ's guarantees, limited to those that its suites verify. */
 const rabbitmqGuarantees: ProductPromise = {
-  calledAlso: 'rabbitmq-4',
   usual: () => ({
     topology: rabbitmq(),
     workloads: [queue({ ratePerSecond: 50, deadlineMs: seconds(2) })],
@@ -74,7 +73,7 @@ const rabbitmqGuarantees: ProductPromise = {
     cuttingPower(group(majority()), between(8, 12)),
     restarting(inTurn()),
   ],
-  expect: [nothingLost, noPhantoms, twoPrimaries.never],
+  expect: [twoPrimaries.never],
   timing: { steadyMs: seconds(2), stabilityMs: seconds(2) },
   without: [
     'pauses of more than 3 s: pause_minority does not detect a node that was frozen for longer than net_ticktime',

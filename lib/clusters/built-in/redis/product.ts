@@ -14,12 +14,7 @@ import {
   stopping,
   withRole,
 } from '../../../faults/moves.ts';
-import {
-  noPhantoms,
-  nothingDiverged,
-  nothingLost,
-  twoPrimaries,
-} from '../../../judge/measures/assertions.ts';
+import { twoPrimaries } from '../../../judge/measures/assertions.ts';
 import type { Layers } from '../../../model/product/layers.ts';
 import { type Costs, costOfLeader } from '../../../model/product/loss.ts';
 import { lastOf } from '../../../model/product/parsed-setting.ts';
@@ -58,7 +53,6 @@ const redisCosts: Costs = {
 
 /** Redis's guarantees, limited to those that its suites verify. */
 const redisGuarantees: ProductPromise = {
-  calledAlso: 'redis',
   usual: () => ({
     topology: redisSentinel({
       rejoin: 'ask-sentinels',
@@ -78,7 +72,7 @@ const redisGuarantees: ProductPromise = {
     cuttingPower(group(all()), between(2, 6)),
     restarting(inTurn('redis')),
   ],
-  expect: [nothingLost, noPhantoms, nothingDiverged, twoPrimaries.never],
+  expect: [twoPrimaries.never],
   timing: { steadyMs: seconds(2), stabilityMs: seconds(2) },
   without: [
     'partitions: replication is asynchronous, so an isolated primary acknowledges writes that are discarded later',

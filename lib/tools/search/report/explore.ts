@@ -1,11 +1,12 @@
 import { formatMs } from '../../../core/text/duration.ts';
-import { plural } from '../../../core/text/wording.ts';
+import { nounFor, plural } from '../../../core/text/wording.ts';
 import type { VerdictKind } from '../../../judge/verdict/verdict.ts';
 import { toConsole } from '../../../report/document/console.ts';
 import { type Row, row, table } from '../../../report/document/document.ts';
 import { symbols } from '../../../report/text/format.ts';
 import { type Coverage, type CoverageRow, type State, states } from '../coverage.ts';
 import type { Exploration, Explored } from '../explore.ts';
+import type { Finding } from '../findings.ts';
 
 /** A search's parameters and results. */
 export interface ExplorationReport extends Exploration {
@@ -23,16 +24,26 @@ export interface ExplorationReport extends Exploration {
 
 /** A search as text: what was tried, what was found, and what to do next. */
 export function exploreReport(report: ExplorationReport): string {
-  const { runs, topology, seed, coverage, tookMs, again, folder } = report;
-  const inconclusive = runs.filter(({ verdict }) => verdict !== 'pass' && verdict !== 'fail');
+  const { runs, topology, seed, coverage, moments, findings, tookMs, again, folder } = report;
+  const inconclusive = runs.filter(
+    ({ verdict, missedEvent }) => verdict !== 'pass' && verdict !== 'fail' && !missedEvent,
+  );
+  const missed = runs.filter(({ missedEvent }) => missedEvent).length;
   return [
     `${topology}: ${plural(runs.length, 'schedule')} from seed ${seed} in ${formatMs(tookMs)}: ${verdictsOf(runs)}`,
     limits(report),
     coverageTable(coverage),
     `tried: ${coverage.triedCells} of ${coverage.cells} combinations of a fault and a cluster state`,
+    `a further fault hit ${moments.hit.length} of the ${plural(moments.seen.length, 'moment')} that the recoveries showed`,
+    ...(missed === 0
+      ? []
+      : [
+          `${symbols.unknown} in ${plural(missed, 'schedule')}, an event did not come again; nothing else was wrong`,
+        ]),
     ...inconclusive.map(
       ({ verdict, scenario, because }) => `${symbols[verdict]} ${scenario}: ${because}`,
     ),
+    ...findings.flatMap(findingLines),
     ...outcome(report),
     `  repeat: ${again}`,
     `  files:  ${folder}`,
@@ -43,17 +54,54 @@ export function exploreReport(report: ExplorationReport): string {
 export const exploredLine = ({ index, verdict, title, because }: Explored): string =>
   `schedule ${index + 1}: ${symbols[verdict]} ${verdict}: ${title}${verdict === 'pass' ? '' : `: ${because}`}`;
 
-function outcome({ endedBy, violation, runs, coverage }: ExplorationReport): readonly string[] {
+/** `failed in 3 of 4 runs`, and what follows from that. */
+export const rateOf = ({ failed, runs, status }: Finding): string =>
+  `failed in ${failed} of ${plural(runs, 'run')}${STATUS_REMARKS[status]}`;
+
+const STATUS_REMARKS: Readonly<Record<Finding['status'], string>> = {
+  confirmed: '',
+  rare: ', so it is not confirmed',
+  unfinished: '; the search ended before it was confirmed',
+};
+
+function findingLines(finding: Finding, at: number): readonly string[] {
+  const { because, faults, likelyCause, schedules, file, replay, folder, status } = finding;
+  const labelled = (label: string, texts: readonly (string | undefined)[]): readonly string[] =>
+    texts
+      .filter((text) => text !== undefined)
+      .map((text, line) => `  ${(line === 0 ? `${label}:` : '').padEnd(8)}${text}`);
+  return [
+    '',
+    `${symbols.fail} finding ${at + 1}: ${because}`,
+    ...labelled('faults', faults),
+    ...labelled('log', likelyCause),
+    ...labelled('rate', [
+      `${rateOf(finding)} (found by ${nounFor(schedules.length, 'schedule')} ${schedules.map((index) => index + 1).join(', ')})`,
+    ]),
+    ...labelled('saved', [file]),
+    ...labelled('run', [replay]),
+    ...labelled('report', [folder]),
+    ...labelled('next', [
+      status === 'confirmed' || folder === undefined
+        ? undefined
+        : `blackstart shrink ${folder} --repeat 1/5`,
+    ]),
+  ];
+}
+
+function outcome({ endedBy, findings, runs, coverage }: ExplorationReport): readonly string[] {
   const last = runs.at(-1);
+  if (findings.length > 0) {
+    const confirmed = findings.filter(({ status }) => status === 'confirmed').length;
+    return [
+      '',
+      `${symbols.fail} ${plural(findings.length, 'finding')}, ${confirmed} confirmed; ${ENDS[endedBy]}`,
+    ];
+  }
   switch (endedBy) {
+    // An earlier release recorded only the violation of a shard.
     case 'violation':
-      return [
-        `${symbols.fail} violation: ${violation?.because}`,
-        `  by:     ${last?.title}`,
-        ...(last?.file === undefined ? [] : [`  saved:  ${last.file}`]),
-        `  run:    ${last?.replay}`,
-        ...(last?.folder === undefined ? [] : [`  next:   blackstart shrink ${last.folder}`]),
-      ];
+      return [`${symbols.fail} violation: ${last?.because}`, `  run:    ${last?.replay}`];
     case 'time':
       return [
         coverage.triedCells === 0
@@ -67,11 +115,19 @@ function outcome({ endedBy, violation, runs, coverage }: ExplorationReport): rea
   }
 }
 
-function limits({ limit, atOnce, machines, without }: ExplorationReport): string {
+const ENDS: Readonly<Record<Exploration['endedBy'], string>> = {
+  violation: 'the search stopped there',
+  time: 'the time is over',
+  errors: 'the last runs could not be carried out',
+  interrupted: 'the search was interrupted',
+};
+
+function limits({ limit, machines, without }: ExplorationReport): string {
   if (limit === 'beyond')
     return 'including faults that the topology does not guarantee to survive (--beyond)';
-  const most = `no more than ${atOnce} of ${plural(machines.length, 'machine')} down at a time`;
-  return [most, ...without.map((one) => `left out: ${one}`)].join('\n');
+  return [`faults target ${machines.join(', ')}`, ...without.map((one) => `left out: ${one}`)].join(
+    '\n',
+  );
 }
 
 /** The states as shown to users. The JSON keeps the stored names. */
@@ -100,14 +156,18 @@ function verdictsOf(runs: readonly Explored[]): string {
 }
 
 /** The exit code, as for a run: 0 no violation, 1 a violation, 2 unknown, 3 error. */
-export function exploreExitCode({ endedBy, runs }: Pick<Exploration, 'endedBy' | 'runs'>): number {
-  if (endedBy === 'violation') return 1;
+export function exploreExitCode({
+  endedBy,
+  violation,
+  runs,
+}: Pick<Exploration, 'endedBy' | 'violation' | 'runs'>): number {
+  if (violation !== undefined) return 1;
   if (endedBy !== 'time') return 3;
   return runs.some(({ verdict }) => verdict === 'pass') ? 0 : 2;
 }
 
 /** A search as JSON; docs/explore.md lists its fields. */
-export function exploreJson({ violating: _, ...report }: ExplorationReport): object {
+export function exploreJson(report: ExplorationReport): object {
   const { violation } = report;
   return {
     format: 'blackstart-exploration',

@@ -1,9 +1,9 @@
 import { sum } from '../../../core/lists.ts';
 import { formatMs } from '../../../core/text/duration.ts';
 import { plural } from '../../../core/text/wording.ts';
-import { describeRepeat, type Injection } from '../../../model/scenario/schedule.ts';
-import { describeTarget } from '../../../model/scenario/target.ts';
+import type { Injection } from '../../../model/scenario/schedule.ts';
 import { symbols } from '../../../report/text/format.ts';
+import { describeFault } from '../moves.ts';
 import type { Repeats } from '../repeats.ts';
 import type { Shrunk, Step } from '../shrink.ts';
 
@@ -49,15 +49,6 @@ export function shrinkReport(report: ShrinkReport): string {
 /** The line that is printed for each candidate. */
 export const stepLine = ({ what, shown, runs, enough }: Step): string =>
   `${enough === 'yes' ? 'still fails' : 'does not fail'} ${what} (${shown} of ${plural(runs, 'run')})`;
-
-export function describeFault({ when, fault, target, repeat }: Injection): string {
-  const time =
-    'atMs' in when
-      ? `at ${formatMs(when.atMs)}`
-      : `after ${'afterPreviousMs' in when ? 'previous' : 'recovery'}`;
-  const lasts = fault.lastsMs === 0 ? '' : ` for ${formatMs(fault.lastsMs)}`;
-  return `${time}: ${fault.kind}${lasts} at ${describeTarget(target)}${describeRepeat(repeat)}`;
-}
 
 const lasting = (schedule: readonly Injection[]): number =>
   sum(schedule, ({ fault }) => fault.lastsMs);

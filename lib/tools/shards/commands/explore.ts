@@ -5,6 +5,7 @@ import { code, section } from '../../../report/document/document.ts';
 import { writeResultFile } from '../../../run/store/report-file.ts';
 import { coverageOf, type Tried } from '../../search/coverage.ts';
 import type { Explored } from '../../search/explore.ts';
+import { type Finding, grouped } from '../../search/findings.ts';
 import {
   type ExplorationReport,
   exploreExitCode,
@@ -14,17 +15,20 @@ import {
 import { linkRuns, runFoldersIn } from '../link-runs.ts';
 import { type Combine, nothingToCombine } from './combined.ts';
 
+type Added = 'findings' | 'moments';
+
 /** The results of `explore --shard`. */
 export interface ShardExploration {
   readonly moves: SurvivalPromise['moves'];
   readonly runs: readonly Explored[];
   readonly tried: readonly Tried[];
-  /** Absent until the shard has finished. */
-  readonly report?: Omit<ExplorationReport, 'runs' | 'coverage' | 'violating'>;
+  /** Absent until the shard has finished. An earlier release stored no findings and no moments. */
+  readonly report?: Omit<ExplorationReport, 'runs' | 'coverage' | Added> &
+    Partial<Pick<ExplorationReport, Added>>;
 }
 
 export function explorationVerdict(
-  report: Pick<ExplorationReport, 'endedBy' | 'runs'>,
+  report: Pick<ExplorationReport, 'endedBy' | 'violation' | 'runs'>,
 ): VerdictKind {
   const kinds = ['pass', 'fail', 'unknown', 'error'] as const;
   return kinds.find((kind) => exitCodes[kind] === exploreExitCode(report)) ?? 'error';
@@ -44,10 +48,16 @@ export const combineExplorations: Combine<ShardExploration> = (shards, options) 
   // The report takes the last run for the one that ended the search.
   const ordered = [...parts.filter((part) => part !== deciding), deciding];
   const runs = ordered.flatMap((part) => part.runs).map((run) => movedTo(folder, run));
+  const momentsOf = (which: 'seen' | 'hit'): readonly string[] => [
+    ...new Set(parts.flatMap(({ report }) => report?.moments?.[which] ?? [])),
+  ];
   const report: ExplorationReport = {
     ...deciding.report,
     runs,
-    violating: undefined,
+    findings: grouped(parts.flatMap(({ report }) => report?.findings ?? [])).map((one) =>
+      movedTo(folder, one),
+    ),
+    moments: { seen: momentsOf('seen'), hit: momentsOf('hit') },
     folder: relative(process.cwd(), folder),
     coverage: coverageOf(
       { moves: deciding.moves, atOnce: deciding.report.atOnce },
@@ -78,7 +88,7 @@ export const combineExplorations: Combine<ShardExploration> = (shards, options) 
 };
 
 /** The paths of a run were those of its host. Its own folder has a copy of its scenario. */
-function movedTo(folder: string, run: Explored): Explored {
+function movedTo<Run extends Explored | Finding>(folder: string, run: Run): Run {
   if (run.folder === undefined) return run;
   const moved = relative(process.cwd(), join(folder, 'runs', basename(run.folder)));
   return {

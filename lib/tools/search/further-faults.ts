@@ -1,0 +1,126 @@
+// Which faults a search may inject at a moment of a recovery, and how a schedule gets back to that moment.
+
+import type { Random } from '../../core/async/random.ts';
+import type { Move, SurvivalPromise } from '../../model/product/survival-promise.ts';
+import { afterPrevious, afterRecovery, withPrevious } from '../../model/scenario/schedule.ts';
+import { eventNode, named, type Target } from '../../model/scenario/target.ts';
+import type { GeneratedFault, InjectedFault, Moment } from './moments.ts';
+import { furtherMovesOf, isBlackout, mayOverlap, randomDuration, serviceIn } from './moves.ts';
+
+export interface FurtherFault {
+  readonly move: Move;
+  /** The node of the event, one that it may depend on, or the machines of a blackout. */
+  readonly on: 'event' | 'peer' | 'group';
+  /** Set if it comes at a random time before the node's next event, and not at once. */
+  readonly isLate?: boolean;
+}
+
+/**
+ * The faults that can be proven at a moment, and that the topology should survive, the most severe first. A topology
+ * that survives a blackout survives the crash of any nodes. For another one, no more machines are targeted in an
+ * episode than may be down at once.
+ */
+export function furtherFaultsAt(
+  { t, machine, after }: Moment,
+  promise: SurvivalPromise,
+): readonly FurtherFault[] {
+  const blackouts = promise.moves.filter(isBlackout);
+  const isCounted = after.every(({ move }) => move.aim.at === 'machine');
+  const down = new Set([machine, ...after.flatMap(({ machines }) => machines)]);
+  if (!promise.machines.includes(machine)) return [];
+  if (blackouts.length === 0 && (!isCounted || down.size > promise.atOnce)) return [];
+  const active = after.filter(({ until }) => t < until);
+  const moves = furtherMovesOf(promise).filter((move) =>
+    active.every((one) =>
+      mayOverlap(
+        one.move,
+        move,
+        one.machines.includes(machine) ? 'same machine' : 'another machine',
+      ),
+    ),
+  );
+  const isReturning =
+    after.length === 1 && after[0]?.machines.join() === machine && promise.machines.length > 1;
+  return [
+    ...moves.map((move) => ({ move, on: 'event' as const })),
+    ...(active.length > 0 || blackouts.length === 0
+      ? []
+      : [
+          ...moves.slice(0, isReturning ? 1 : 0).map((move) => ({ move, on: 'peer' as const })),
+          ...blackouts.slice(0, 1).map((move) => ({ move, on: 'group' as const })),
+        ]),
+  ];
+}
+
+/** A recovery may take twice as long the next time, and this much more. */
+const SLACK_MS = 5_000;
+const LATEST_MS = 5_000;
+
+/** The episode that repeats the faults before a moment, and then injects a further one. */
+export function withFurtherFault(
+  moment: Moment,
+  { move, on, isLate }: FurtherFault,
+  { promise, random }: { readonly promise: SurvivalPromise; readonly random: Random },
+): readonly GeneratedFault[] {
+  const { t, machine, event, after, lastsMs, key } = moment;
+  const [first, ...further] = after;
+  const last = after.at(-1);
+  if (first === undefined || last === undefined) throw new RangeError(`no fault has led to ${key}`);
+  const { fault, target } = first.injection;
+  // Which machine has a role differs from run to run, and the recovery depends on the role.
+  const byRole =
+    promise.moves.some(isBlackout) && first.move.aim.at === 'machine' ? first.byRole : undefined;
+  const opening = byRole === undefined ? target : { ...target, ...byRole };
+  const watched = watchedFor(
+    machine,
+    { ...last, target: further.length > 0 ? last.injection.target : opening },
+    promise,
+  );
+  const peer =
+    byRole?.selection.select === 'role' && byRole.system !== undefined
+      ? { ...byRole, selection: { select: 'role', role: 'primary' } as const }
+      : named(
+          random.pick(
+            on === 'peer' ? promise.machines.filter((name) => name !== machine) : [machine],
+          ),
+        );
+  const targets = {
+    event: { ...eventNode(), ...serviceIn(move) },
+    peer: { ...peer, ...serviceIn(move) },
+    group: move.aim.at === 'group' ? move.aim.target : eventNode(),
+  };
+  const isDuring = t < last.until;
+  const afterMs = isLate ? Math.round(random.next() * Math.min(lastsMs, LATEST_MS)) : 0;
+  const awaited = {
+    ...event,
+    ...(watched && { on: watched }),
+    withinMs: Math.ceil((2 * (t - (isDuring ? last.from : last.until)) + SLACK_MS) / 1_000) * 1_000,
+    ...(afterMs > 0 && { afterMs }),
+  };
+  const injection = (isDuring ? withPrevious : afterPrevious)(
+    move.fault(randomDuration(move, random)),
+    targets[on],
+    { event: awaited },
+  );
+  return [
+    { move: first.move, injection: afterRecovery(fault, opening) },
+    ...further.map(({ move, injection, moment }) => ({
+      move,
+      injection,
+      ...(moment && { moment }),
+    })),
+    { move, injection, moment: key },
+  ];
+}
+
+/** The machines on which the event counts. Undefined for all. */
+function watchedFor(
+  machine: string,
+  { machines, target }: InjectedFault & { readonly target: Target },
+  { machines: eligible, topology, moves }: SurvivalPromise,
+): Target | undefined {
+  if (!moves.some(isBlackout)) return named(machine);
+  const isAlike = (name: string): boolean => machines.includes(name) === machines.includes(machine);
+  const names = target.selection.select === 'named' ? eligible.filter(isAlike) : eligible;
+  return names.length === topology.machines.length ? undefined : named(...names);
+}
