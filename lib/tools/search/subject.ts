@@ -185,9 +185,12 @@ const forAnySchedule = ({ expect = [], workloads }: Subject): readonly Assertion
       .map(({ name }) => ({ ...assertion, workload: name }));
   });
 
-/** A scenario may wait only briefly for a recovery that it does not expect. A search waits for each. */
+/**
+ * A scenario may wait only briefly for a recovery that it does not expect, and a search waits for each. Watching a
+ * healthy cluster afterwards would take half of its time.
+ */
 function timingForAnySchedule({
-  timing: { recoverWithinMs = 0, ...timing } = {},
+  timing: { recoverWithinMs = 0, watchMs: _, ...timing } = {},
 }: Subject): Partial<Timing> {
   return { ...timing, ...(recoverWithinMs > RECOVER_WITHIN_MS && { recoverWithinMs }) };
 }
