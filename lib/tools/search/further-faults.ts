@@ -90,6 +90,8 @@ export function withFurtherFault(
     group: move.aim.at === 'group' ? move.aim.target : eventNode(),
   };
   const isDuring = t < last.until;
+  // What matters is the moment of the fault, so it is short.
+  const [leastMs, mostMs] = move.lastsMs;
   const afterMs = isLate ? Math.round(random.next() * Math.min(lastsMs, LATEST_MS)) : 0;
   const awaited = {
     ...event,
@@ -98,7 +100,7 @@ export function withFurtherFault(
     ...(afterMs > 0 && { afterMs }),
   };
   const injection = (isDuring ? withPrevious : afterPrevious)(
-    move.fault(randomDuration(move, random)),
+    move.fault(randomDuration({ lastsMs: [leastMs, Math.min(mostMs, 3 * leastMs)] }, random)),
     targets[on],
     { event: awaited },
   );

@@ -77,7 +77,11 @@ test.each([
   ['cache is following main in term 7', 'is following.*in term'],
   [
     'ts=2026-03-01T10:00:01Z level=info msg="saved snapshot" index=7 caller=x.go:1 kind=full',
-    'saved snapshot" index.*kind=full',
+    'saved snapshot',
+  ],
+  [
+    '{"level":"info","ts":"2026-03-01T10:00:01Z","caller":"raft.go:7","msg":"8e9e became leader at term 3"}',
+    'became leader at term',
   ],
   ['login with password *** was accepted', 'login with password.*was accepted'],
   ['10.0.0.2 1772359201', undefined],

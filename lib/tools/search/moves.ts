@@ -58,7 +58,10 @@ export function serviceIn({ aim }: Pick<Move, 'aim'>): Pick<Target, 'service'> {
 }
 
 /** A log-uniform random duration, rounded to 0.1 s: 1 s and 2 s differ more than 11 s and 12 s do. */
-export function randomDuration({ lastsMs: [least, most] }: Move, random: Random): number {
+export function randomDuration(
+  { lastsMs: [least, most] }: Pick<Move, 'lastsMs'>,
+  random: Random,
+): number {
   if (most === 0) return 0;
   const from = Math.max(least, 100);
   return Math.round((from * (most / from) ** random.next()) / 100) * 100;

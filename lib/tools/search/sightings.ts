@@ -44,13 +44,15 @@ function linesIn(history: History, since: number): readonly Sighting[] {
 /** A pattern is short enough to read, and long enough to distinguish the messages of a product. */
 const MOST_WORDS = 10;
 const MOST_PARTS = 3;
+/** In a structured record, the other fields are the same for all messages, or differ each time. */
+const MESSAGE_FIELD = /\b(?:msg|message)(?:": ?|=)"((?:[^"\\]|\\.)+)/i;
 
 /**
  * A regular expression for the lines of this kind: the first words of the message, without those that may differ the
  * next time. Undefined if no word is left.
  */
 export function patternOf(line: string, machines: ReadonlySet<string>): string | undefined {
-  const message = bare(line);
+  const message = MESSAGE_FIELD.exec(line)?.[1] ?? bare(line);
   const parts: string[] = [];
   let from: number | undefined;
   let words = 0;
