@@ -13,6 +13,7 @@ import { METRONOME } from './calibration/servers.ts';
 import { composeStarts } from './compose-start.ts';
 import { cpuReport } from './cpu/report.ts';
 import { fillTimes } from './data/fill-times.ts';
+import { eventDelays } from './event-delay.ts';
 import { flushTimes } from './flush-time.ts';
 import { gateTimes } from './gate/times.ts';
 import { logCauses } from './reports/log-causes.ts';
@@ -34,6 +35,7 @@ npm run bench -- data [protocol or cluster...]
                               filling, compared with each product's bulk loader (needs 6 GB of memory)
 npm run bench -- explore [defect...]
                               how many runs a search needs for defects with a narrow moment
+npm run bench -- events       the delay from a log line to the fault that waits for it
 npm run bench -- flush        the cost of the simulated drive cache
 npm run bench -- logs         the ranking of 100 MB of log lines
 npm run bench -- causes [reports]
@@ -64,6 +66,7 @@ const benchmarks = new Map<string, () => Promise<string>>([
   ['cpu', () => cpuReport({ chosen, note })],
   ['data', () => fillTimes(chosen, note)],
   ['explore', () => searchRuns(chosen, note)],
+  ['events', () => eventDelays(note)],
   ['logs', logRanking],
   ['causes', () => logCauses(chosen[0] ?? 'reports')],
   ['shards', async () => `${await mergeTime(note)}\n${await distributionTimes(note)}`],

@@ -11,6 +11,7 @@ import { type PlannedContainer, pathOf, serviceNameOf } from '../../model/deploy
 import type { DeploymentPlatform, OwnOptions } from '../../model/deployment/platform.ts';
 import type { UserProject } from '../../model/deployment/project.ts';
 import type { System } from '../../model/scenario/system.ts';
+import { anyValueOf } from '../../model/scenario/system.ts';
 import type { ServicePlan, Topology } from '../../model/scenario/topology.ts';
 import { allUp, CONTAINER_POLL_MS, watchContainers } from '../../protocols/polling.ts';
 import { serverOn } from '../../protocols/servers.ts';
@@ -91,6 +92,7 @@ function topologyOf(planned: Deployed): Topology {
     redundancy: allUp,
     traffic: virtualTraffic(planned.systems.flatMap(({ members }) => members.entries)),
     roles: [],
+    states: anyValueOf(...plan.containers.map(({ id }) => id)),
     dataModels: {},
   };
   const machines = [...names].map((name) => ({

@@ -67,8 +67,14 @@ export async function probeConnectivity(
   return new Set(heard.flat());
 }
 
+const lastTokens = new WeakMap<Clock, number>();
+
 /** A number that no other measurement of the run has. */
-export const tokenOf = (clock: Clock): number => Math.floor(clock.now() * 1_000) % 2 ** 32;
+export function tokenOf(clock: Clock): number {
+  const token = Math.max(Math.floor(clock.now() * 1_000), (lastTokens.get(clock) ?? 0) + 1);
+  lastTokens.set(clock, token);
+  return token % 2 ** 32;
+}
 
 /**
  * Verifies that exactly these directions are cut: each carried datagrams before and carries none

@@ -70,11 +70,11 @@ export const partitionFault = fault({
   affects: 'machines',
   needs: ['network-rules'],
   settings: partitionSettings,
-  inject: async ({ id, clock, machines, others, clients, reportedState }, settings) => {
+  inject: async ({ id, clock, machines, others, clients, reportedState, links }, settings) => {
     const allMachines = [...machines, ...others];
     const observers = observersOf(allMachines, clients);
     const cut = cutNow(settings, { machines, others, reportedState }, observers);
-    const proofs = await prepareProofsOfCut(cut, observers, clock);
+    const proofs = await prepareProofsOfCut(cut, observers, { clock, links });
     const affected = allMachines.filter(({ name }) =>
       cut.some(({ from, to }) => [from, to].includes(name)),
     );

@@ -27,7 +27,9 @@ test.for([
           : [],
     }),
   );
-  const { prove } = await prepareProofsOfCut([{ from: 'a', to: 'b' }], observers, monotonicClock);
+  const { prove } = await prepareProofsOfCut([{ from: 'a', to: 'b' }], observers, {
+    clock: monotonicClock,
+  });
   passing = after;
   expect((await prove()).map(({ holds }) => holds)).toEqual(expected);
 });

@@ -2,8 +2,8 @@ import { allAfterSettled } from '../../core/async/all-after-settled.ts';
 import type { Clock } from '../../core/async/clock.ts';
 import type { Proof } from '../../history/format/fault-events.ts';
 import { type Direction, directionKey } from '../../history/links.ts';
-import { CLIENTS, type NetworkObserver } from '../../model/cluster/network.ts';
-import type { ActiveFault } from '../../model/scenario/fault.ts';
+import { CLIENTS, type NetworkObserver, type OpenLinks } from '../../model/cluster/network.ts';
+import type { ActiveFault, FaultContext } from '../../model/scenario/fault.ts';
 import {
   type Connectivity,
   linksAmong,
@@ -20,26 +20,34 @@ type Link = readonly [from: NetworkObserver, to: NetworkObserver];
 export async function prepareProofsOfCut(
   cut: readonly Direction[],
   observers: readonly NetworkObserver[],
-  clock: Clock,
+  { clock, links: known }: Pick<FaultContext, 'clock' | 'links'>,
 ): Promise<Pick<ActiveFault, 'prove' | 'proveHealed'>> {
   const keys = new Set(cut.map(directionKey));
   const links = linksAmong(observers).filter((link) => keys.has(keyOf(link)));
-  const probe = (): Promise<readonly [Connectivity, Connectivity]> =>
-    allAfterSettled([
-      probeConnectivity(observers, clock),
-      probeSecondAddresses(links, clock, { broadcastAmong: observers }),
-    ]);
-  const [before, secondBefore] = await probe();
+  const before = known ?? (await probeLinks(observers, clock, links));
   return {
     prove: async () => {
-      const [now, secondNow] = await probe();
+      const now = await probeLinks(observers, clock, links);
       return [
-        ...proofsOfCut(cut, before, now),
-        ...proofsOfSecondAddresses(secondBefore, secondNow),
+        ...proofsOfCut(cut, before.own, now.own),
+        ...proofsOfSecondAddresses(keys.intersection(before.second), now.second),
       ];
     },
-    proveHealed: async () => [await proofOfConnectivity(before, observers, clock)],
+    proveHealed: async () => [await proofOfConnectivity(before.own, observers, clock)],
   };
+}
+
+/** Probes all links from the machines' own addresses, and these links from second ones. */
+export async function probeLinks(
+  observers: readonly NetworkObserver[],
+  clock: Clock,
+  links: readonly Link[] = linksAmong(observers),
+): Promise<OpenLinks> {
+  const [own, second] = await allAfterSettled([
+    probeConnectivity(observers, clock),
+    probeSecondAddresses(links, clock, { broadcastAmong: observers }),
+  ]);
+  return { own, second };
 }
 
 /** An observer that sends every other datagram from a second address. Undefined if `to` does not receive those. */

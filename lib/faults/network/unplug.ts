@@ -33,11 +33,14 @@ export const unplugFault = fault({
 
 /** Cuts the targets off from all peers and from the clients. */
 export async function disconnect(
-  { id, clock, machines, others, clients }: FaultContext<'network'>,
+  { id, clock, machines, others, clients, links }: FaultContext<'network'>,
   kind: 'silence' | 'link-down',
 ): Promise<ActiveFault> {
   const observers = observersOf([...machines, ...others], clients);
-  const proofs = await prepareProofsOfCut(directionsOf(machines, observers), observers, clock);
+  const proofs = await prepareProofsOfCut(directionsOf(machines, observers), observers, {
+    clock,
+    links,
+  });
   const instant = await simultaneously(machines, clock, ({ network }, when) =>
     network.impose(id, { kind }, when),
   );

@@ -22,7 +22,7 @@ import { type AtBoot, proofsOfBoot } from './boot.ts';
  * that their processes are gone.
  */
 export async function powerOffWithProofs(
-  { clock, machines, others, clients, expectedServices }: FaultContext,
+  { clock, machines, others, clients, expectedServices, links }: FaultContext,
   off: () => Promise<Instant>,
   atBoot: AtBoot = 'started',
 ): Promise<ActiveFault> {
@@ -36,7 +36,7 @@ export async function powerOffWithProofs(
     ),
   );
   if (atBoot === 'stopped') for (const service of services) expectedServices.delete(service);
-  const before = await probeConnectivity(observers, clock);
+  const before = links?.own ?? (await probeConnectivity(observers, clock));
   const instant = await off();
   const proveEnds = (): Promise<readonly Proof[]> =>
     allAfterSettled(

@@ -55,10 +55,13 @@ export const pauseFault = fault({
   settings,
   inject: async (context, { program }) => {
     if (program !== undefined) return pauseProgram(context, program);
-    const { clock, services } = context;
+    const { clock, services, followsEvent } = context;
     const before = await statesOf(services);
     const pulses = await allAfterSettled(
-      services.map(async (service) => ({ service, pulse: await service.freezer.watchPulse() })),
+      services.map(async (service) => ({
+        service,
+        pulse: await service.freezer.watchPulse({ isUrgent: followsEvent }),
+      })),
     );
     await allAfterSettled(services.map((service) => service.freezer.pause()));
     const pausedAt = clock.now();
@@ -68,7 +71,7 @@ export const pauseFault = fault({
       ...firstInstant(lasts),
       prove: () =>
         allAfterSettled(
-          pulses.map(({ service, pulse }) => proofOfFreeze(service, pulse, pausedAt, clock)),
+          pulses.map(({ service, pulse }) => proofOfFreeze(service, pulse, pausedAt, context)),
         ),
       proveHealed: async () => {
         const proofs = await allAfterSettled(
@@ -101,7 +104,7 @@ async function proofOfFreeze(
   service: Service,
   pulse: PulseWatch,
   pausedAt: number,
-  clock: Clock,
+  { clock, followsEvent }: FaultContext,
 ): Promise<Proof> {
   const { at, uncertaintyMs } = pulse.last();
   const { port } = service;
@@ -110,7 +113,8 @@ async function proofOfFreeze(
   const isFrozen = at <= pausedAt + uncertaintyMs && silentMs >= SILENT_MS;
   const statement = `the processes of ${nameOf(service)} are frozen`;
   const observed = `last heartbeat ${Math.round(silentMs)} ms ago`;
-  if (reach === undefined)
+  // A service that is starting has no open connections yet.
+  if (reach === undefined || (followsEvent && reach === 'refuses'))
     return { statement, observedFrom: heartbeatSource(pulse), observed, holds: isFrozen };
   return {
     statement: `${statement}, its connections are open`,

@@ -136,3 +136,10 @@ export interface NetworkObserver {
   /** The datagrams with this token that arrived since the last call. */
   heard(token: number): Promise<readonly Receipt[]>;
 }
+
+/** The directions that have carried datagrams in one probe. */
+export interface OpenLinks {
+  readonly own: ReadonlySet<string>;
+  /** From second addresses of the machines. */
+  readonly second: ReadonlySet<string>;
+}

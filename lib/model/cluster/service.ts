@@ -110,9 +110,9 @@ export interface ServiceFreezer {
   resume(): Promise<void>;
   /**
    * Starts a process next to it that sends a heartbeat every few milliseconds while it is
-   * scheduled.
+   * scheduled. With `isUrgent`, it asks the kernel instead, if it can.
    */
-  watchPulse(): Promise<PulseWatch>;
+  watchPulse(options?: { readonly isUrgent?: boolean | undefined }): Promise<PulseWatch>;
 }
 
 /** The optional parts of a service that a fault can ask for. */

@@ -8,7 +8,7 @@ import type { Instant } from '../../history/instant.ts';
 import type { StepResult } from '../../history/step-result.ts';
 import type { Capability } from '../cluster/capability.ts';
 import type { Machine } from '../cluster/machine.ts';
-import type { NetworkObserver } from '../cluster/network.ts';
+import type { NetworkObserver, OpenLinks } from '../cluster/network.ts';
 import {
   assertParts,
   capabilitiesIn,
@@ -62,6 +62,10 @@ export interface FaultContext<N extends Need = never> extends HealContext<N> {
   /** Returns the latest observations of each system's machines. */
   readonly observations: () => Candidates['observations'];
   readonly events: EventSource;
+  /** Set if the fault follows an event. It must not lose time, and its target may still be starting. */
+  readonly followsEvent?: boolean | undefined;
+  /** The links, if they have been probed during the wait for that event, and not changed since. */
+  readonly links?: OpenLinks | undefined;
   /** A system's redundancy by its latest observations. Undefined before the load has started. */
   readonly redundancyOf?: ((system: string) => Redundancy | undefined) | undefined;
   /**

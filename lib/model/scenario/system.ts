@@ -235,6 +235,13 @@ export interface Traffic {
   readonly includesPolls: boolean;
 }
 
+/** The keys of a state, each with the values that it can have. A value that ends in `*` has details after that text. */
+export type States = Readonly<Record<string, readonly string[] | 'any'>>;
+
+/** Keys of a state whose values are not known in advance, such as numbers and names. */
+export const anyValueOf = (...keys: readonly string[]): States =>
+  Object.fromEntries(keys.map((key) => [key, 'any']));
+
 /** How to run one product: form a cluster, poll the state of its nodes, and send it operations. */
 export interface System {
   readonly name: string;
@@ -249,6 +256,8 @@ export interface System {
   readonly images?: readonly string[];
   /** The roles that its machines can report. By default, they may report either. */
   readonly roles?: readonly ('primary' | 'replica')[];
+  /** What its machines can report in their state. By default, anything. */
+  readonly states?: States | undefined;
   /** Set if it may have a primary that Blackstart cannot see. */
   readonly hidesRoles?: true;
   /** Called before it is formed, in a run whose members can change. */

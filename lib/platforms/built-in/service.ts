@@ -19,6 +19,7 @@ import { runUserCommand, runWithoutFiles } from '../docker/api/user-command.ts';
 import type { PoweredDisk } from '../docker/disks/disk.ts';
 import { containerControl } from '../docker/machines/container-control.ts';
 import { cpuShare, watchPulse } from '../docker/machines/heartbeat.ts';
+import { watchFreezer } from '../docker/machines/kernel-view.ts';
 import { giveWay, limit, memoryLimitMiB, sharesOf } from '../docker/machines/limits.ts';
 import { reach, watchDeath } from '../docker/network/tcp.ts';
 import {
@@ -195,7 +196,11 @@ export function dockerService(options: DockerServiceOptions): DockerService {
       pause,
       resume,
       stopInit,
-      watchPulse: () => pauseLock.enter(() => watchPulse(docker, created(), clock)),
+      watchPulse: async ({ isUrgent } = {}) => {
+        const info = isUrgent ? await created().inspect() : undefined;
+        const ofKernel = info && watchFreezer({ container: info.Id, pid: info.State.Pid }, clock);
+        return ofKernel ?? pauseLock.enter(() => watchPulse(docker, created(), clock));
+      },
     },
     limits: {
       set: (limits) => limit(docker, created(), limits),

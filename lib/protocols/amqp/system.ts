@@ -23,7 +23,7 @@ import type { AmqpOptions } from './options.ts';
 import { quorumChecks } from './quorum-status.ts';
 import { drain } from './read-all.ts';
 import { type Execute, openSession, queueOperations } from './session.ts';
-import { areOneCluster, rabbitmqRedundancy, withGrownQueue } from './watch.ts';
+import { AMQP_STATES, areOneCluster, rabbitmqRedundancy, withGrownQueue } from './watch.ts';
 import { watchAnyNode } from './watch-any-node.ts';
 
 const BACK_OFF_MS = 250;
@@ -127,6 +127,7 @@ export function amqpSystem(
           },
         ),
       }),
+    states: AMQP_STATES,
     redundancy: staysUnknown((observations) => {
       if (!management.hasAny()) return allUp(observations);
       const most = Math.max(copies, ...observations.values().map(({ members: own }) => own.length));

@@ -5,6 +5,7 @@ import { type UnreadableAnswer, unreadableIn } from '../../core/errors/unreadabl
 import { isOlder } from '../../core/text/versions.ts';
 import { plural } from '../../core/text/wording.ts';
 import type { Observation, Redundancy, Watcher } from '../../model/scenario/system.ts';
+import { anyValueOf, type States } from '../../model/scenario/system.ts';
 import { failedCheck, unreachable } from '../polling.ts';
 import {
   type ClusterStatus,
@@ -303,3 +304,18 @@ export function viewCluster(
     },
   };
 }
+
+/** What its observations can have in their state. */
+export const AMQP_STATES: States = {
+  lacksPositions: ['true'],
+  ...anyValueOf(
+    'running',
+    'partitioned',
+    'ram',
+    'leader',
+    'copies',
+    'synchronised',
+    'voters',
+    'queuesInSync',
+  ),
+};

@@ -4,6 +4,7 @@ import { parseAnswer, rethrowOfQuery } from '../../core/errors/unreadable-answer
 import { describeUnreachable } from '../../core/text/refusals.ts';
 import type { Host } from '../../model/cluster/machine.ts';
 import type { Observation, Redundancy } from '../../model/scenario/system.ts';
+import { anyValueOf, type States } from '../../model/scenario/system.ts';
 import type { Connector } from '../connector.ts';
 import { onceCaughtUp, withProgress } from '../final-read.ts';
 import { type LagTracker, lagTracker } from '../lag.ts';
@@ -129,3 +130,9 @@ export function caughtUpReader(
 
 const fetchRevision = async ({ maintenance }: Etcd): Promise<number> =>
   Number((await maintenance.status()).header.revision);
+
+/** What its observations can have in their state. */
+export const ETCD_STATES: States = {
+  lags: ['true'],
+  ...anyValueOf('cluster', 'id', 'leader', 'term', 'index', 'errors'),
+};

@@ -20,7 +20,7 @@ import type { Execute } from '../session.ts';
 import { etcdBulk } from './bulk.ts';
 import { connectEtcd, type Etcd } from './connection.ts';
 import { classify, isForbidden, isFromLearner, isRefusal, PREFIX_HINT } from './errors.ts';
-import { caughtUpReader, etcdRedundancy, memberObserver } from './status.ts';
+import { caughtUpReader, ETCD_STATES, etcdRedundancy, memberObserver } from './status.ts';
 
 const PREFIX = '/blackstart/';
 
@@ -105,6 +105,7 @@ export function etcdSystem(members: Members, options: EtcdOptions): ProtocolSyst
           ]
         : [],
     watch: watch(observe),
+    states: ETCD_STATES,
     redundancy: (observations) => (isHidden ? allUp : etcdRedundancy)(observations),
     bulk: etcdBulk(connector, onCaughtUp, prefix),
     dataModels: {

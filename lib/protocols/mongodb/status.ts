@@ -3,6 +3,7 @@ import { z } from 'zod';
 import { type Clock, monotonicClock } from '../../core/async/clock.ts';
 import { parseAnswer, rethrowOfQuery } from '../../core/errors/unreadable-answer.ts';
 import type { Observation, Redundancy } from '../../model/scenario/system.ts';
+import { anyValueOf, type States } from '../../model/scenario/system.ts';
 import { lagTracker } from '../lag.ts';
 import { withEvenShards } from '../redundancy.ts';
 import type { Mongo } from './connection.ts';
@@ -253,3 +254,12 @@ function whyApart(sets: readonly string[], nodes: readonly Node[]): readonly str
     .filter((set) => !joined.includes(set))
     .map((set) => `${set} was not added as a shard`);
 }
+
+/** What its observations can have in their state. */
+export const MONGODB_STATES: States = {
+  state: ['PRIMARY', 'SECONDARY', 'RECOVERING', 'STARTUP', 'ARBITER', 'STANDALONE', 'ROUTER'],
+  lags: ['true'],
+  receives: ['true', 'false'],
+  configServer: ['true'],
+  ...anyValueOf('set', 'term', 'delayMs', 'size', 'shards', 'message'),
+};

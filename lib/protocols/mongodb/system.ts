@@ -15,6 +15,7 @@ import {
   helloOf,
   inShard,
   lagObserver,
+  MONGODB_STATES,
   observeAlone,
   observeWithPeers,
   shardedRedundancy,
@@ -49,6 +50,7 @@ export function mongodbSystem(
   return {
     logIn: connector.logIn,
     watch: connector.watch(observe),
+    states: MONGODB_STATES,
     redundancy: (observations) => ({
       ...shardedRedundancy(observations),
       ...(arePeersHidden && { known: false }),

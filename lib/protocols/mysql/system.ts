@@ -15,7 +15,7 @@ import type { SqlConnection } from './connection.ts';
 import { sqlDataModels } from './data-models.ts';
 import type { MysqlOptions } from './options.ts';
 import { fetchWsrep, isGalera, isWriter, type SqlStatus } from './status.ts';
-import { type SqlView, sqlView } from './view.ts';
+import { MYSQL_STATES, type SqlView, sqlView } from './view.ts';
 
 /** MySQL and MariaDB, with Galera, with Group Replication, or with replication from a primary. */
 export function mysqlSystem(
@@ -47,6 +47,7 @@ export function mysqlSystem(
       if (node === firstOf(nodes)) grant = grantForStatus(status, account);
       return view.observe(node.machine, status);
     }),
+    states: MYSQL_STATES,
     redundancy: view.redundancy,
     bulk: mysqlBulk({
       ...account,

@@ -1,4 +1,5 @@
 import type { Observation, Redundancy } from '../../model/scenario/system.ts';
+import { anyValueOf, type States } from '../../model/scenario/system.ts';
 import { type LagTracker, lagTracker } from '../lag.ts';
 import type { Members } from '../members.ts';
 import { allUp } from '../polling.ts';
@@ -211,3 +212,37 @@ function replicationRedundancy(observations: ReadonlyMap<string, Observation>): 
     detail: `${primaries} of ${seen.length} nodes are primary, and ${following} replicate${problems.join('')}`,
   };
 }
+
+/** What its observations can have in their state. */
+export const MYSQL_STATES: States = {
+  state: [
+    // Galera's wsrep_local_state_comment.
+    ...[
+      'Synced',
+      'Donor/Desynced',
+      'Joining*',
+      'Joined',
+      'Waiting*',
+      'Initialized',
+      'Inconsistent',
+      'Destroyed',
+      'Undefined',
+      '',
+    ],
+    // Group Replication.
+    ...[
+      'ONLINE',
+      'RECOVERING',
+      'OFFLINE',
+      'ERROR',
+      'UNREACHABLE',
+      'without a majority',
+      'not online with a majority',
+    ],
+  ],
+  link: ['none', 'up', 'down', 'forbidden'],
+  readOnly: ['true', 'false'],
+  lags: ['true'],
+  flowControl: ['pauses writes'],
+  ...anyValueOf('size', 'problem'),
+};

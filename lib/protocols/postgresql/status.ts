@@ -5,6 +5,7 @@ import { sum } from '../../core/lists.ts';
 import { describeUnreachable } from '../../core/text/refusals.ts';
 import type { Host } from '../../model/cluster/machine.ts';
 import type { Observation, Redundancy, Watcher } from '../../model/scenario/system.ts';
+import { anyValueOf, type States } from '../../model/scenario/system.ts';
 import type { Connector } from '../connector.ts';
 import { lagTracker } from '../lag.ts';
 import type { Sql } from '../sql/access.ts';
@@ -175,3 +176,11 @@ export function postgresqlWatch({ watch, use }: Connector<Sql>): (machine: Host)
     })(machine);
   };
 }
+
+/** What its observations can have in their state. */
+export const POSTGRESQL_STATES: States = {
+  receives: ['true', 'false'],
+  lags: ['true', 'false'],
+  canStream: ['yes', 'no', 'unknown'],
+  ...anyValueOf('cluster', 'senders', 'probed'),
+};

@@ -12,7 +12,7 @@ import { postgresqlBulk } from './bulk.ts';
 import { postgresqlConnector } from './connection.ts';
 import { CONFLICTS } from './errors.ts';
 import type { PostgresqlOptions } from './options.ts';
-import { postgresqlWatch, redundancyOf } from './status.ts';
+import { POSTGRESQL_STATES, postgresqlWatch, redundancyOf } from './status.ts';
 
 /** A pooler may serve only the application's database, and may give each transaction another session. */
 const dialect: Dialect = {
@@ -67,6 +67,7 @@ export function postgresqlSystem(members: Members, options: PostgresqlOptions): 
       ),
     notes: () => missingRights,
     watch: postgresqlWatch(connector),
+    states: POSTGRESQL_STATES,
     redundancy: staysUnknown((observations) => ({
       ...redundancyOf(observations),
       ...(missingRights.length > 0 && { known: false }),

@@ -2,9 +2,11 @@ import { hash } from 'node:crypto';
 import { parseAnswer, requireFields } from '../../core/errors/unreadable-answer.ts';
 import { describeUnreachable } from '../../core/text/refusals.ts';
 import type { Observation, Redundancy } from '../../model/scenario/system.ts';
+import { anyValueOf, type States } from '../../model/scenario/system.ts';
 import type { LagTracker } from '../lag.ts';
 import { type Connection, text } from '../redis/connection.ts';
 import { parseInfo } from '../redis/info.ts';
+import { SERVER_STATES } from '../redis/server-status.ts';
 import { observeServer } from '../redis/system.ts';
 import { withEvenShards } from '../redundancy.ts';
 import type { Server } from '../servers.ts';
@@ -92,3 +94,10 @@ export function clusterRedundancy(observations: ReadonlyMap<string, Observation>
         shards,
       );
 }
+
+/** What its observations can have in their state. */
+export const CLUSTER_STATES: States = {
+  ...SERVER_STATES,
+  cluster: ['ok', 'fail'],
+  ...anyValueOf('slots', 'servedSlots', 'followers', 'sees', 'layout'),
+};

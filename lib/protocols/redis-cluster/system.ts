@@ -20,7 +20,7 @@ import type { Execute } from '../session.ts';
 import { clusterBulk } from './bulk.ts';
 import { fetchLayout, findShardKeys, type ShardKey } from './layout.ts';
 import { routerOf } from './router.ts';
-import { clusterRedundancy, observeNode } from './status.ts';
+import { CLUSTER_STATES, clusterRedundancy, observeNode } from './status.ts';
 
 const TRIAL_KEY = 'blackstart:{0}';
 
@@ -97,6 +97,7 @@ export function clusterSystem(
     product: (machine) => use(serverOn(nodes, machine), machine, fetchProduct),
     notes: () => (isInfoHidden ? [hiddenInfoNote(name, user)] : []),
     watch: watch((connection, server) => observeNode(connection, server, nodes, tracker)),
+    states: CLUSTER_STATES,
     redundancy: clusterRedundancy,
     // The load does not pass through a proxy, so clients know which node answers.
     traffic: undefined,

@@ -3,6 +3,7 @@ import { sum } from '../../core/lists.ts';
 import type { Fact } from '../../history/format/values.ts';
 import type { Host } from '../../model/cluster/machine.ts';
 import type { Observation } from '../../model/scenario/system.ts';
+import { anyValueOf, type States } from '../../model/scenario/system.ts';
 import type { LagTracker } from '../lag.ts';
 import { type Connection, text } from './connection.ts';
 import { type Facts, hostAt, nameAt, parseInfo, replicasIn } from './info.ts';
@@ -139,3 +140,11 @@ const replicaState = (info: Facts, all: readonly Host[]): Readonly<Record<string
   link: info['master_sync_in_progress'] === '1' ? 'sync' : (info['master_link_status'] ?? ''),
   offset: Number(info['slave_repl_offset']),
 });
+
+/** What the observations of a server can have in their state. */
+export const SERVER_STATES: States = {
+  role: ['master', 'slave'],
+  link: ['up', 'down', 'sync'],
+  lags: ['true'],
+  ...anyValueOf('of', 'replicas', 'offset', 'id'),
+};

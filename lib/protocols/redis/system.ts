@@ -2,6 +2,7 @@ import { mostTelling } from '../../core/errors/client-errors.ts';
 import { messageOf, UsageError } from '../../core/errors/errors.ts';
 import type { Host } from '../../model/cluster/machine.ts';
 import type { DataModel, Observation, Watcher } from '../../model/scenario/system.ts';
+import { anyValueOf } from '../../model/scenario/system.ts';
 import { onlyOn } from '../bulk.ts';
 import { connectorOf, type Driver } from '../connector.ts';
 import { openFailoverClient } from '../failover-client.ts';
@@ -18,7 +19,13 @@ import { redisKeySettings } from './key-settings.ts';
 import type { RedisOptions } from './options.ts';
 import { NO_SERVER, redisRedundancy } from './redundancy.ts';
 import { fetchSentinelStatus, isUp, listOf, sentinelFacts } from './sentinel-status.ts';
-import { fetchInfo, fetchProduct, fetchServerStatus, observationOf } from './server-status.ts';
+import {
+  fetchInfo,
+  fetchProduct,
+  fetchServerStatus,
+  observationOf,
+  SERVER_STATES,
+} from './server-status.ts';
 import { assertNoReplica, BACK_OFF_MS, type RedisAccess, SILENT_MS, sessionOn } from './session.ts';
 
 /** Redis and Valkey with one primary. Clients find it through Sentinel, a proxy, or by trying each server. */
@@ -77,6 +84,11 @@ export function redisSystem(
             observeSentinel(connection, await groupOf(connection), members),
           ),
       );
+    },
+    states: {
+      ...SERVER_STATES,
+      server: [NO_SERVER],
+      ...anyValueOf('sentinel', 'epoch', 'masterFlags', 'seesSentinels', 'seesReplicas'),
     },
     redundancy: (observations) =>
       isInfoHidden ? allUp(observations) : redisRedundancy(observations),

@@ -8,10 +8,13 @@ import { OF_PARTS } from '../../history/format/waiver.ts';
 import type { HistoryEvent } from '../../history/history.ts';
 import { measures } from '../../judge/measures/index.ts';
 import type { Measure } from '../../judge/verdict/measure.ts';
+import { eventOfWait } from '../../model/scenario/node-event.ts';
 import type { Scenario } from '../../model/scenario/scenario.ts';
+import type { NodeEvent } from '../../model/scenario/schedule.ts';
 import { entryName, isStep } from '../../model/scenario/step.ts';
 import type { System } from '../../model/scenario/system.ts';
-import { describeTarget, type Selection, type Target } from '../../model/scenario/target.ts';
+import { all, describeTarget, type Selection, type Target } from '../../model/scenario/target.ts';
+import type { Topology } from '../../model/scenario/topology.ts';
 import { checkMeasures } from '../../scenario/files/problems/check-measures.ts';
 import { headerOf } from '../../scenario/header.ts';
 import { checkSchedule, checkSetup } from '../phases/chaos/check-schedule.ts';
@@ -19,6 +22,7 @@ import { machinesOf, possibleTargets } from '../phases/chaos/plan-faults.ts';
 import { checkWorkloads, dataModelOf } from '../phases/load/loads.ts';
 import { checkLoadChanges } from '../phases/load/planned-changes.ts';
 import { checkMembers } from './check-members.ts';
+import { checkState } from './check-states.ts';
 import { checkDataSize } from './data-size.ts';
 import { checkPlaybooks } from './playbooks.ts';
 import { checkOperations } from './run-size.ts';
@@ -179,42 +183,66 @@ const emptyReads = ({ name, machines = [] }: WorkloadFacts): readonly HistoryEve
     })),
   );
 
-/** Rejects a target that can never select a machine, and a wait for a role that never comes. */
+/** Rejects a target that can never select a machine, and a wait for a role or a state that never comes. */
 export function checkTargets({ setup = [], schedule, topology }: Scenario): void {
   const entries = [
     ...setup.map(({ step, target }, index) => ({
       name: `setup step ${index + 1}`,
       fault: step,
       target,
+      event: undefined,
     })),
-    ...schedule.map(({ fault, target }, index) => ({
+    ...schedule.map(({ fault, target, event }, index) => ({
       name: entryName(fault.kind, index),
       fault,
+      event,
       target,
     })),
   ];
-  for (const { name, fault, target } of entries) {
-    const machines = possibleTargets(target, topology);
-    if (machines.length === 0) {
-      const hosts = topology.machines.filter(({ services }) =>
-        services.some((one) => one.name === target.service),
-      );
-      throw new UsageError(`${name}: no machine matches the target ${describeTarget(target)}`, {
-        hint:
-          hosts.length === 0
-            ? `Choose a machine that runs ${target.system}.`
-            : `${target.service} runs on ${hosts.map((one) => one.name).join(', ')}.`,
-      });
-    }
-    const services = topology.machines.flatMap((one) =>
-      machines.includes(one.name) ? one.services : [],
+  for (const { name, fault, target, event } of entries) {
+    const placed = systemsAt(name, target, topology);
+    if (fault.kind === 'wait') assertReported(name, eventOfWait(fault.settings), placed);
+    if (event === undefined) continue;
+    const on = event.on ?? all();
+    assertReported(
+      name,
+      event,
+      systemsOf(on, event.on ? systemsAt(name, on, topology) : topology.systems),
     );
-    const placed = topology.systems.filter((one) =>
-      services.some(({ system }) => system === one.name),
-    );
-    assertRole(name, roleIn(target.selection), systemsOf(target, placed));
-    if (fault.kind === 'wait') assertRole(name, fault.settings['until'], placed);
   }
+}
+
+function assertReported(
+  entry: string,
+  event: NodeEvent | undefined,
+  systems: readonly System[],
+): void {
+  if (event !== undefined && 'role' in event) assertRole(entry, event.role, systems);
+  if (event !== undefined && 'state' in event) checkState(entry, event.state, systems);
+}
+
+/** The systems on the machines of a target. Rejects a target that can select none of them. */
+function systemsAt(name: string, target: Target, topology: Topology): readonly System[] {
+  const machines = possibleTargets(target, topology);
+  if (machines.length === 0) {
+    const hosts = topology.machines.filter(({ services }) =>
+      services.some((one) => one.name === target.service),
+    );
+    throw new UsageError(`${name}: no machine matches the target ${describeTarget(target)}`, {
+      hint:
+        hosts.length === 0
+          ? `Choose a machine that runs ${target.system}.`
+          : `${target.service} runs on ${hosts.map((one) => one.name).join(', ')}.`,
+    });
+  }
+  const services = topology.machines.flatMap((one) =>
+    machines.includes(one.name) ? one.services : [],
+  );
+  const placed = topology.systems.filter((one) =>
+    services.some(({ system }) => system === one.name),
+  );
+  assertRole(name, roleIn(target.selection), systemsOf(target, placed));
+  return placed;
 }
 
 function roleIn(selection: Selection): string | undefined {

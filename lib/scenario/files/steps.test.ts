@@ -3,6 +3,7 @@ import { join } from 'node:path';
 import { expect, test } from 'vitest';
 import { temporaryFolder } from '../../core/testing/temporary-folder.ts';
 import { encodeText } from '../../core/text/encoding.ts';
+import { refusalOf } from '../../run/preflight/check-scenario.ts';
 import { configurationDigest } from '../../run/recording/setup-versions.ts';
 import { headerOf } from '../header.ts';
 import { documentOf } from './document-of.ts';
@@ -156,4 +157,26 @@ test.each([1, 2.5, 101])('a fault cannot repeat %d times', (times) => {
   expect(() => read(flap(`{ times: ${times}, upFor: 2s }`))).toThrow(
     /repeat.times: expected (at least 2|a whole number|at most 100), found/,
   );
+});
+
+test.each([
+  ['event: { state: { link: sync, role: slave } }', undefined],
+  ['event: { state: { lnk: sync } }', /a key of the state of redis \(role, link, .*found 'lnk'/],
+  [
+    'event: { state: { link: syncing } }',
+    /link that redis reports \(up, down, sync\), found 'syncing'/,
+  ],
+  ['event: { log: a, on: { machines: replicas, of: redis } }', undefined],
+])('the dry run checks %s', (event, refusal) => {
+  const { path } = read(`schedule: [{ at: 0, ${event}, step: stop-service, target: event }]`);
+  expect(refusalOf(readScenario(path))?.message).toEqual(refusal && expect.stringMatching(refusal));
+});
+
+test.each([
+  ['event: { role: replica }, step: stop-service', 'galera has no role replica'],
+  ['step: { wait: { until: { state: { state: Donor } } } }', 'Synced, Donor/Desynced'],
+])('the dry run refuses %s on Galera', (entry, refusal) => {
+  const head = HEAD.replace('redis-sentinel', 'galera').replace('on: redis', 'on: galera');
+  const { path } = read(`${head}schedule: [{ at: 0, ${entry}, target: all }]`);
+  expect(refusalOf(readScenario(path))?.message).toContain(refusal);
 });

@@ -1,4 +1,6 @@
 import { expect, test } from 'vitest';
+import { partition } from '../../faults/network/partition.ts';
+import { powerCycle } from '../../faults/power/power-cycle.ts';
 import { kill } from '../../faults/process/kill.ts';
 import { wait } from '../../faults/steps/wait.ts';
 import { nothingLost, rto } from '../../judge/measures/assertions.ts';
@@ -107,6 +109,31 @@ test('a run records renames only on request, and not those of the forming', asyn
     { machine: 'toy-1', change: 'renamed', path: '/data/state' },
   ]);
   expect(await filesOf(false)).toEqual([]);
+});
+
+test.each([
+  ['a power cut', powerCycle({ offFor: 1_000 })],
+  ['a partition', partition({ lasts: 1_000 })],
+])('%s does not lose time on the probe that its proof needs', async (_, fault) => {
+  const event = { log: 'voting' };
+  const { verdict, since } = await second(event, eventNode(), {
+    schedule: [first, at(500, fault, eventNode(), { event })],
+  });
+  expect([verdict.kind, since?.ms]).toEqual(['pass', 0]);
+});
+
+test('a probe from before another fault does not prove a partition', async () => {
+  const event = { log: 'voting' };
+  const { verdict } = await second(event, eventNode(), {
+    schedule: [
+      first,
+      at(0, partition({ lasts: 1_000 }), eventNode(), { event }),
+      at(1_300, partition({ lasts: 3_000 }), machine(2), { jitterMs: 0 }),
+    ],
+  });
+  expect(verdict.inconclusiveReasons).toContainEqual(
+    expect.stringMatching(/^fault 2 .*none arrived before either/),
+  );
 });
 
 const withPhase: MemoryRunOptions['system'] = (toy) => ({

@@ -132,6 +132,7 @@ const system = (name: string, dataModels: System['dataModels']): System => ({
     return { full: up === observations.size, detail: `${up} of ${observations.size} answer` };
   },
   roles: ['primary'],
+  states: { reach: ['accepts', 'refuses', 'silent'] },
   dataModels,
 });
 

@@ -38,7 +38,11 @@ export const mariadb = versionedRecipe(versions, {
 function replicated(options: MariadbOptions): Topology {
   const deployment = deploymentOf(options);
   // The protocol does not know the failover managers, or that semi-synchronous replication has fallen back.
-  const status = { watch: watchMariadb, redundancy: mariadbRedundancy(deployment) };
+  const status = {
+    watch: watchMariadb,
+    states: undefined,
+    redundancy: mariadbRedundancy(deployment),
+  };
   return {
     name: MARIADB,
     settings: settingsOf(deployment),

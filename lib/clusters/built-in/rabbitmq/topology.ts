@@ -3,6 +3,7 @@ import { UsageError } from '../../../core/errors/errors.ts';
 import { fixtureFolder, relativeToPackage } from '../../../core/package-folder.ts';
 import { folder, folders } from '../../../core/schema/folder.ts';
 import { preloadMiB } from '../../../core/schema/preload.ts';
+import { anyValueOf } from '../../../model/scenario/system.ts';
 import type { Topology } from '../../../model/scenario/topology.ts';
 import { type VersionOptions, versionedRecipe } from '../../../model/scenario/versioned.ts';
 import { throughProtocol } from '../clients/protocol.ts';
@@ -131,6 +132,11 @@ function queueCluster(options: RabbitmqOptions): Topology {
   );
   const notes = hasKhepri && { notes: () => [WITH_KHEPRI] };
   const spoken = throughProtocol((inRun) => ({ ...speak(inRun), ...notes }), keeps);
+  // The modes add these.
+  const states = spoken.states && {
+    ...spoken.states,
+    ...anyValueOf('link', 'power', 'streamInSync'),
+  };
   return {
     name: release.name,
     settings: {
@@ -145,7 +151,7 @@ function queueCluster(options: RabbitmqOptions): Topology {
       config: [config ?? relativeToPackage(files), ...all.map(relativeToPackage)].join(' + '),
     },
     machines,
-    systems: [{ ...spoken, name: RABBITMQ, form, stop, preloadMiB }],
+    systems: [{ ...spoken, states, name: RABBITMQ, form, stop, preloadMiB }],
   };
 }
 

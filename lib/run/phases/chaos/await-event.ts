@@ -40,7 +40,7 @@ export async function awaitEvent(
   if (seen === undefined) {
     const detail = hasNoMachine
       ? `it was to wait for ${named}, and no machine matched that target`
-      : `${named} did not come within ${formatMs(withinMs)}`;
+      : `${named} did not come within ${formatMs(withinMs)}${unknownKeys(event, options)}`;
     const missed = { index, steady: false, missedEvent: true, detail } as const;
     recorder.record({ t: timeline.now(), type: 'steadiness', ...missed });
     return undefined;
@@ -48,6 +48,17 @@ export async function awaitEvent(
   const leftMs = seen.at + afterMs - clock.now();
   if (leftMs > 0) await clock.sleep(leftMs, signal);
   return seen;
+}
+
+/** Not every system declares its states, so the dry run may have accepted a wrong key. */
+function unknownKeys(event: AwaitedEvent, { observations }: InjectAndHealOptions): string {
+  if (!('state' in event)) return '';
+  const polls = observations()
+    .values()
+    .flatMap((system) => system.values());
+  const known = new Set(polls.flatMap(({ state }) => Object.keys(state)));
+  if (Object.keys(event.state).every((key) => known.has(key))) return '';
+  return ` (the keys that the nodes report now: ${[...known].join(', ') || 'none'})`;
 }
 
 /** Whether a machine has a service that a target names, and that the event has come from. */

@@ -32,6 +32,7 @@ import { recordedAbsent } from '../members.ts';
 import { awaitTick, type TickWatch } from './await-tick.ts';
 import type { CheckedFault } from './check-schedule.ts';
 import { performStep } from './perform-step.ts';
+import { changing, type Standby } from './standby.ts';
 
 export interface InjectAndHealOptions {
   readonly run: string;
@@ -47,6 +48,7 @@ export interface InjectAndHealOptions {
   readonly events: FaultContext['events'];
   /** The event for which this fault has waited. */
   readonly seen?: SeenEvent | undefined;
+  readonly standby?: Standby | undefined;
   readonly expectedServices: FaultContext['expectedServices'];
   readonly changeLoad?: FaultContext['changeLoad'];
   readonly roster?: FaultContext['roster'];
@@ -144,7 +146,8 @@ export async function injectAndHeal(
       `${name} ends`,
       typeof withinMs === 'number' ? withinMs : undefined,
     );
-    return await performStep(fault, all, { ...options, place, seen });
+    const perform = () => performStep(fault, all, { ...options, place, seen });
+    return await (spec.kind === 'wait' ? perform() : changing(cluster, perform));
   }
   const idle = await stoppedAmong(fault.affects === 'services' ? all.services : []);
   const context = { ...all, services: all.services.filter((service) => !idle.has(service)) };
@@ -156,25 +159,28 @@ export async function injectAndHeal(
   progress(`${name}: ${planned}`);
   await cluster.journal.begin({ id, fault: spec, machines: chosen, services: serviceNames });
   const heal = undo.defer(planned, async () => {
-    await fault.heal(context);
+    await changing(cluster, () => fault.heal(context));
     await cluster.journal.finish(id);
   });
   const missing = await proofsOrFailure(() => missingDataOf(context.machines, fault));
   for (const { supervisor } of context.services) supervisor?.beforeFault();
+  const ofEvent = seen && { followsEvent: true, links: await options.standby?.links() };
   const injectedAt = clock.wallTime();
   const resumeFencing = options.fencing?.postpone?.();
-  const active = await fault.inject(context).catch(async (error: unknown) => {
-    // A scheduled run ends here and undoes everything. An interactive run continues, so the partial
-    // fault must be healed now. If that fails, it is retried and reported at the end.
-    if (options.healSignal !== undefined) {
-      const proofs = [failedProof('the fault had been injected', error)];
-      await heal().catch((cause: unknown) =>
-        proofs.push(failedProof('the partial fault was healed', cause)),
-      );
-      recorder.record({ t: timeline.now(), type: 'healed', ...place, proofs });
-    }
-    throw error;
-  });
+  const active = await changing(cluster, () => fault.inject({ ...context, ...ofEvent })).catch(
+    async (error: unknown) => {
+      // A scheduled run ends here and undoes everything. An interactive run continues, so the partial
+      // fault must be healed now. If that fails, it is retried and reported at the end.
+      if (options.healSignal !== undefined) {
+        const proofs = [failedProof('the fault had been injected', error)];
+        await heal().catch((cause: unknown) =>
+          proofs.push(failedProof('the partial fault was healed', cause)),
+        );
+        recorder.record({ t: timeline.now(), type: 'healed', ...place, proofs });
+      }
+      throw error;
+    },
+  );
   const ofFault = await proofsOrFailure(() => active.prove());
   resumeFencing?.();
   const { proofs: ofTick = [], ...moment } = (await ticking?.placeOf(active)) ?? {};

@@ -5,6 +5,7 @@ import { machinesFor, resolveTarget, type Target } from '../../../model/scenario
 import { awaitEvent } from './await-event.ts';
 import type { CheckedFault } from './check-schedule.ts';
 import { type InjectAndHealOptions, injectAndHeal, untilHealDue } from './inject-and-heal.ts';
+import { standBy } from './standby.ts';
 
 /** The names of the target machines, grouped by step. Empty if no machine matches. */
 export type Steps = readonly (readonly string[])[];
@@ -36,9 +37,13 @@ export async function injectDue(
 ): Promise<void> {
   const { event, target } = checked.injection;
   const serving = await stage.findServing?.(checked.injection);
+  // Fencing, and the supervisors of an attached project, change links without notice.
+  const mayStandBy = stage.fencing === undefined && stage.cluster.borrowed === undefined;
+  const needsLinks = event !== undefined && checked.fault.needs.includes('network-rules');
+  using standby = mayStandBy && needsLinks ? standBy(stage.cluster, stage.clock) : undefined;
   const seen = event && (await awaitEvent(event, { target, index }, { ...stage, serving }));
   if (event !== undefined && seen === undefined) return;
-  const options = { ...stage, serving, seen };
+  const options = { ...stage, serving, seen, standby };
   const steps = resolveTargetNow(target, options);
   // A node may log its first line before Blackstart has proven that it was started.
   if (seen !== undefined) await stage.untilHealed?.(steps.flat());
