@@ -7,15 +7,13 @@ test(
   passes(redisInterruptedSync),
   ({ history: { events } }) => {
     const [, ofLine, ofRename] = events.of('injected').map(({ sinceEvent }) => sinceEvent);
+    const hit = events.of('injection').map(({ machines }) => machines.join());
+    const [replica] = hit;
+    expect(hit).toEqual([replica, 'redis-1', replica]);
     expect(ofLine).toMatchObject({ machine: 'redis-1', what: expect.stringContaining('BGSAVE') });
     expect(ofRename).toMatchObject({
-      machine: 'redis-3',
+      machine: replica,
       what: expect.stringMatching(/^\/var\/lib\/redis\/appendonlydir\/.*\.base\.rdb$/),
     });
-    expect(events.of('injection').map(({ machines }) => machines.join())).toEqual([
-      'redis-3',
-      'redis-1',
-      'redis-3',
-    ]);
   },
 );

@@ -3,17 +3,16 @@ import {
   chaos,
   eventNode,
   kill,
-  machine,
   pause,
   powerCycle,
   redisSentinel,
+  replicas,
+  role,
   seconds,
   service,
   set,
 } from '../../lib/index.ts';
 import { dataIntact } from '../support/assertions.ts';
-
-const replica = service('redis', machine(3));
 
 /** A replica that has lost power copies the data of the primary, and then rewrites its own files. */
 export const redisInterruptedSync = chaos('redis-interrupted-sync', {
@@ -22,12 +21,12 @@ export const redisInterruptedSync = chaos('redis-interrupted-sync', {
   topology: redisSentinel(),
   workloads: [set({ on: 'redis' })],
   schedule: [
-    at(seconds(1), powerCycle({ offFor: seconds(1) }), machine(3)),
+    at(seconds(1), powerCycle({ offFor: seconds(1) }), role('replica')),
     at(0, pause({ lasts: seconds(1) }), service('redis', eventNode()), {
       event: { log: 'Starting BGSAVE for SYNC' },
     }),
     at(0, kill({ downFor: seconds(1) }), service('redis', eventNode()), {
-      event: { renamed: '*.base.rdb', on: replica },
+      event: { renamed: '*.base.rdb', on: replicas() },
     }),
   ],
   expect: dataIntact,

@@ -124,7 +124,7 @@ export function samplerOf(scenario: Scenario, { key, control, timersOf }: Sample
       header = watched;
       return { record: (event) => void recent.push(event) };
     },
-    driver: { injectFaults },
+    driver: { injectFaults, schedule: scenario.schedule },
     taken,
   };
 }

@@ -1,3 +1,4 @@
+import type { Injection } from '../../model/scenario/schedule.ts';
 import type { Workload } from '../../model/scenario/workload.ts';
 import type { InjectAndHealOptions } from './chaos/inject-and-heal.ts';
 import type { Health, HealthSources } from './health.ts';
@@ -8,6 +9,8 @@ import type { Load } from './load/loads.ts';
 export interface ChaosDriver {
   /** Set if a user gives the commands. The user gets the cluster even if it is not steady. */
   readonly isInteractive?: true;
+  /** The entries from which it chooses, if the scenario of the run does not have them. */
+  readonly schedule?: readonly Injection[];
   /** Resolves to the time in ms that the cluster has already had to recover from its last fault. */
   injectFaults(stage: Stage): Promise<number>;
 }

@@ -77,10 +77,10 @@ export async function provision(
 }
 
 function watchedFiles(
-  { scenario, onFile }: RunContext,
+  { scenario, driver, onFile }: RunContext,
   events: EventWatcher,
 ): WatchedFiles | undefined {
-  const awaited = fileEventsIn(scenario);
+  const awaited = fileEventsIn({ ...scenario, schedule: driver.schedule ?? scenario.schedule });
   if (awaited.length === 0 && onFile === undefined) return undefined;
   return {
     written: awaited.flatMap((event) => ('written' in event ? event.written : [])),

@@ -201,7 +201,9 @@ function describeTargets(targets: FaultPlan['whom']): string {
     case 'role':
       return `whichever of ${targets.among.join(', ')} has the role at that time`;
     case 'event':
-      return `whichever of ${targets.among.join(', ')} has it first`;
+      return targets.among.length === 1
+        ? targets.among.join()
+        : `whichever of ${targets.among.join(', ')} has the event first`;
     case 'members':
       return `chosen from those of ${targets.among.join(', ')} that are members at that time`;
     case 'seed-and-order':

@@ -65,7 +65,7 @@ export interface InjectAndHealOptions {
   /** Whether the write step for which this fault lasts has ended. */
   readonly isWritten?: (() => boolean) | undefined;
   /** Called before a fault that hit all its machines at once is healed. */
-  readonly onHealing?: ((index: number, machines: readonly string[]) => void) | undefined;
+  readonly onHealing?: ((index: number, machines: readonly string[]) => Promise<void>) | undefined;
   /** Waits until the faults that are being healed on these machines are proven to be over. */
   readonly untilHealed?: ((machines: readonly string[]) => Promise<unknown>) | undefined;
   readonly isIdle?: StartupOptions['isIdle'];
@@ -214,7 +214,7 @@ export async function injectAndHeal(
     else await untilHealDue(dueAt - clock.now(), options);
   }
   const orderedAt = timeline.now();
-  if (step === undefined) options.onHealing?.(index, chosen);
+  if (step === undefined) await options.onHealing?.(index, chosen);
   await heal();
   const healedAt = timeline.now();
   progress(`${name} is healed: ${done}`);

@@ -149,9 +149,11 @@ function startConditions(
   return {
     waitedMs: () => waitedMs,
     reached: (index, which) => milestone(index, which).promise,
-    onHealing: (index, machines) => {
+    onHealing: async (index, machines) => {
       healing.set(index, machines);
       milestone(index, 'healing').resolve();
+      // The next entry must listen before the restart logs its first line.
+      if (schedule[index + 1]?.injection.event) await stage.clock.sleep(0);
     },
     healingOn: (machines) =>
       [...healing].flatMap(([index, own]) =>
