@@ -4,13 +4,11 @@ import type { Progress } from '../../../core/async/progress.ts';
 import { type Random, seededRandom } from '../../../core/async/random.ts';
 import type { UndoStack } from '../../../core/async/undo.ts';
 import { beginWait } from '../../../core/async/waits.ts';
-import { HarnessError, messageOf } from '../../../core/errors/errors.ts';
+import { nameOf } from '../../../faults/proofs.ts';
 import { extentOf } from '../../../history/fault-extent.ts';
-import type { Proof } from '../../../history/format/fault-events.ts';
 import type { EventOf, Recorder } from '../../../history/history.ts';
 import type { Timeline } from '../../../history/timeline.ts';
 import type { Machine } from '../../../model/cluster/machine.ts';
-import type { Service, ServiceState } from '../../../model/cluster/service.ts';
 import { awaitStartup, type StartupOptions } from '../../../model/cluster/service-startup.ts';
 import type { SystemTimer } from '../../../model/product/periodic-timer.ts';
 import type { FaultContext } from '../../../model/scenario/fault.ts';
@@ -32,6 +30,13 @@ import { recordedAbsent } from '../members.ts';
 import { awaitTick, type TickWatch } from './await-tick.ts';
 import type { CheckedFault } from './check-schedule.ts';
 import { performStep } from './perform-step.ts';
+import {
+  alreadyDownProof,
+  failedProof,
+  missingDataOf,
+  proofsOrFailure,
+  stoppedAmong,
+} from './proofs.ts';
 import { changing, type Standby } from './standby.ts';
 
 export interface InjectAndHealOptions {
@@ -158,8 +163,11 @@ export async function injectAndHeal(
   }
   progress(`${name}: ${planned}`);
   await cluster.journal.begin({ id, fault: spec, machines: chosen, services: serviceNames });
+  // The namespace of a container outlives it, but a unit may own its machine's network.
+  const keepsLinks = fault.affects === 'services' && all.services.every((one) => !one.supervisor);
+  const change = <T>(work: () => Promise<T>) => (keepsLinks ? work() : changing(cluster, work));
   const heal = undo.defer(planned, async () => {
-    await changing(cluster, () => fault.heal(context));
+    await change(() => fault.heal(context));
     await cluster.journal.finish(id);
   });
   const missing = await proofsOrFailure(() => missingDataOf(context.machines, fault));
@@ -167,7 +175,7 @@ export async function injectAndHeal(
   const ofEvent = seen && { followsEvent: true, links: await options.standby?.links() };
   const injectedAt = clock.wallTime();
   const resumeFencing = options.fencing?.postpone?.();
-  const active = await changing(cluster, () => fault.inject({ ...context, ...ofEvent })).catch(
+  const active = await change(() => fault.inject({ ...context, ...ofEvent })).catch(
     async (error: unknown) => {
       // A scheduled run ends here and undoes everything. An interactive run continues, so the partial
       // fault must be healed now. If that fails, it is retried and reported at the end.
@@ -282,51 +290,11 @@ function untilTick(
   return awaitTick({ ...options, timer, met, afterMs });
 }
 
-const failedProof = (statement: string, error: unknown): Proof => ({
-  statement,
-  observedFrom: 'harness',
-  observed: messageOf(error),
-  holds: false,
-});
-
-const nameOf = ({ machine, name }: Service): string => `${machine}/${name}`;
-
 const serviceNamesOf = (
   { machines, services }: FaultContext,
   { service }: { readonly service?: string | undefined },
 ): string[] =>
   service === undefined ? services.map(nameOf) : machines.map(({ name }) => `${name}/${service}`);
-
-/**
- * The services that are not running, after another fault or their own failure. A fault cannot
- * affect them.
- */
-async function stoppedAmong(
-  services: readonly Service[],
-): Promise<ReadonlyMap<Service, ServiceState>> {
-  const states = await Promise.all(services.map(async (one) => [one, await one.state()] as const));
-  return new Map(states.filter(([, { running }]) => !running));
-}
-
-/** A fault on disks without data has no effect, and must not count as survived. */
-async function missingDataOf(
-  machines: readonly Machine[],
-  { kind, needs }: CheckedFault['fault'],
-): Promise<readonly Proof[]> {
-  if (!needs.some((one) => one === 'disks' || one === 'faulty-disks')) return [];
-  const how = kind === 'disk-wipe' || kind === 'replace' ? 'wipe' : undefined;
-  return (
-    await allAfterSettled(machines.map(async (machine) => machine.missingData?.(how) ?? []))
-  ).flat();
-}
-
-const alreadyDownProof = (service: Service): Proof => ({
-  statement: `${nameOf(service)} was running when the fault was due`,
-  observedFrom: 'engine',
-  observed: 'it was not running',
-  holds: false,
-  alreadyDown: true,
-});
 
 /** The context of a fault. A chosen machine that lacks the targeted service is not a target. */
 function contextOf(
@@ -382,21 +350,4 @@ function contextOf(
     redundancyOf,
     signal,
   };
-}
-
-/** Turns an error while checking into a failed proof, so that it does not fail the harness. */
-async function proofsOrFailure(prove: () => Promise<readonly Proof[]>): Promise<readonly Proof[]> {
-  return prove().catch((error: unknown) => {
-    if (error instanceof HarnessError) throw error;
-    const observed = `the check failed: ${messageOf(error)}`;
-    return [
-      {
-        statement: 'the fault has its intended effect',
-        observedFrom: 'harness',
-        observed,
-        holds: false,
-        checkFailed: true,
-      },
-    ];
-  });
 }
