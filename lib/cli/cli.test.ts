@@ -94,7 +94,7 @@ describe('wrong usage exits with 64 and one message that names the value and the
     [
       'an unknown topology to search',
       ['explore', 'galer'],
-      ["found 'galer'", 'galera, ledger, memcached, pacemaker, rabbitmq'],
+      ["found 'galer'", 'galera, keystone, ledger, mariadb'],
     ],
     ['a time without a unit', ['explore', 'galera', '--for', 'soon'], ["'soon'", "'30m'"]],
     [

@@ -1,9 +1,9 @@
 // Which faults a search may inject at a moment of a recovery, and how a schedule gets back to that moment.
 
-import type { Random } from '../../core/async/random.ts';
+import { type Random, shuffled } from '../../core/async/random.ts';
 import type { Move, SurvivalPromise } from '../../model/product/survival-promise.ts';
 import { afterPrevious, afterRecovery, withPrevious } from '../../model/scenario/schedule.ts';
-import { eventNode, named, type Target } from '../../model/scenario/target.ts';
+import { eventNode, named, role, type Target } from '../../model/scenario/target.ts';
 import type { GeneratedFault, InjectedFault, Moment } from './moments.ts';
 import { furtherMovesOf, isBlackout, mayOverlap, randomDuration, serviceIn } from './moves.ts';
 
@@ -52,6 +52,11 @@ export function furtherFaultsAt(
   ];
 }
 
+interface Search {
+  readonly promise: SurvivalPromise;
+  readonly random: Random;
+}
+
 /** A recovery may take twice as long the next time, and this much more. */
 const SLACK_MS = 5_000;
 const LATEST_MS = 5_000;
@@ -60,7 +65,7 @@ const LATEST_MS = 5_000;
 export function withFurtherFault(
   moment: Moment,
   { move, on, isLate }: FurtherFault,
-  { promise, random }: { readonly promise: SurvivalPromise; readonly random: Random },
+  { promise, random }: Search,
 ): readonly GeneratedFault[] {
   const { t, machine, event, after, lastsMs, key } = moment;
   const [first, ...further] = after;
@@ -76,19 +81,6 @@ export function withFurtherFault(
     { ...last, target: further.length > 0 ? last.injection.target : opening },
     promise,
   );
-  const peer =
-    byRole?.selection.select === 'role' && byRole.system !== undefined
-      ? { ...byRole, selection: { select: 'role', role: 'primary' } as const }
-      : named(
-          random.pick(
-            on === 'peer' ? promise.machines.filter((name) => name !== machine) : [machine],
-          ),
-        );
-  const targets = {
-    event: { ...eventNode(), ...serviceIn(move) },
-    peer: { ...peer, ...serviceIn(move) },
-    group: move.aim.at === 'group' ? move.aim.target : eventNode(),
-  };
   const isDuring = t < last.until;
   // What matters is the moment of the fault, so it is short.
   const [leastMs, mostMs] = move.lastsMs;
@@ -101,7 +93,7 @@ export function withFurtherFault(
   };
   const injection = (isDuring ? withPrevious : afterPrevious)(
     move.fault(randomDuration({ lastsMs: [leastMs, Math.min(mostMs, 3 * leastMs)] }, random)),
-    targets[on],
+    targetFor({ move, on }, peerOf(machine, byRole, { promise, random })),
     { event: awaited },
   );
   return [
@@ -113,6 +105,21 @@ export function withFurtherFault(
     })),
     { move, injection, moment: key },
   ];
+}
+
+function targetFor({ move, on }: FurtherFault, peer: Target): Target {
+  if (move.aim.at === 'group') return move.aim.target;
+  return { ...(on === 'peer' ? peer : eventNode()), ...serviceIn(move) };
+}
+
+/** The machine from which a returning one probably gets its data: the primary, or else any other one. */
+function peerOf(machine: string, byRole: Target | undefined, { promise, random }: Search): Target {
+  if (byRole?.system !== undefined) return role('primary', { of: byRole.system });
+  return named(
+    ...shuffled(promise.machines, random)
+      .filter((name) => name !== machine)
+      .slice(0, 1),
+  );
 }
 
 /** The machines on which the event counts. Undefined for all. */

@@ -203,8 +203,7 @@ async function exploreShard(
     '--keep-going': flags.keepGoing && 'given',
   });
   using open = openShard<ShardExploration>({ command: 'explore', shard, job, reports });
-  const earlier =
-    open.earlier?.runs.filter(({ verdict }) => verdict !== 'error' && verdict !== 'fail') ?? [];
+  const earlier = open.earlier?.runs.filter(({ verdict }) => verdict !== 'error') ?? [];
   const [runs, tried] = [[...earlier], [...(open.earlier?.tried ?? [])]];
   const {
     runs: _,

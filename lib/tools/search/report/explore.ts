@@ -91,17 +91,24 @@ function findingLines(finding: Finding, at: number): readonly string[] {
 
 function outcome({ endedBy, findings, runs, coverage }: ExplorationReport): readonly string[] {
   const last = runs.at(-1);
-  if (findings.length > 0) {
+  // A shard that was interrupted, or is of an earlier release, has failed schedules without a finding.
+  const failed = runs.filter(({ verdict }) => verdict === 'fail');
+  const others = failed.filter(
+    ({ index }) => !findings.some(({ schedules }) => schedules.includes(index)),
+  );
+  if (failed.length > 0) {
     const confirmed = findings.filter(({ status }) => status === 'confirmed').length;
     return [
       '',
-      `${symbols.fail} ${plural(findings.length, 'finding')}, ${confirmed} confirmed; ${ENDS[endedBy]}`,
+      ...others.flatMap(({ because, replay }) => [
+        `${symbols.fail} violation: ${because}`,
+        `  run:    ${replay}`,
+      ]),
+      `${symbols.fail} ${plural(failed.length, 'failed schedule')}, ${plural(findings.length, 'finding')}, ${confirmed} confirmed; ${ENDS[endedBy]}`,
     ];
   }
   switch (endedBy) {
-    // An earlier release recorded only the violation of a shard.
     case 'violation':
-      return [`${symbols.fail} violation: ${last?.because}`, `  run:    ${last?.replay}`];
     case 'time':
       return [
         coverage.triedCells === 0
@@ -156,12 +163,8 @@ function verdictsOf(runs: readonly Explored[]): string {
 }
 
 /** The exit code, as for a run: 0 no violation, 1 a violation, 2 unknown, 3 error. */
-export function exploreExitCode({
-  endedBy,
-  violation,
-  runs,
-}: Pick<Exploration, 'endedBy' | 'violation' | 'runs'>): number {
-  if (violation !== undefined) return 1;
+export function exploreExitCode({ endedBy, runs }: Pick<Exploration, 'endedBy' | 'runs'>): number {
+  if (runs.some(({ verdict }) => verdict === 'fail')) return 1;
   if (endedBy !== 'time') return 3;
   return runs.some(({ verdict }) => verdict === 'pass') ? 0 : 2;
 }

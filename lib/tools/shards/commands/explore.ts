@@ -28,7 +28,7 @@ export interface ShardExploration {
 }
 
 export function explorationVerdict(
-  report: Pick<ExplorationReport, 'endedBy' | 'violation' | 'runs'>,
+  report: Pick<ExplorationReport, 'endedBy' | 'runs'>,
 ): VerdictKind {
   const kinds = ['pass', 'fail', 'unknown', 'error'] as const;
   return kinds.find((kind) => exitCodes[kind] === exploreExitCode(report)) ?? 'error';
@@ -71,6 +71,7 @@ export const combineExplorations: Combine<ShardExploration> = (shards, options) 
   );
   const because =
     report.violation?.because ??
+    runs.find((run) => run.verdict === 'fail')?.because ??
     (verdict === 'pass'
       ? `no violation in ${runs.length} schedules`
       : (runs.at(-1)?.because ?? 'no schedule was run'));

@@ -24,6 +24,7 @@ import type { VerdictKind } from '../../../judge/verdict/verdict.ts';
 import { isInShard } from '../../../model/scenario/shard.ts';
 import { pointLatestTo, writeReportFiles } from '../../../run/store/write.ts';
 import { runInMemory } from '../../../testing/simulated/run-in-memory.ts';
+import { searchInMemory } from '../../../testing/simulated/search-in-memory.ts';
 import { openShard } from '../open-shard.ts';
 import type { ShardFile } from '../shard-file.ts';
 import { runToyShard, type ToyShardOptions } from '../testing/toy-shards.ts';
@@ -298,6 +299,24 @@ test.for([
   expect(report.verdict).toBe(verdict);
   const [path = ''] = globSync(join(folder, 'gate.json'));
   expect(JSON.parse(readFileSync(path, 'utf8')).verdict).toBe(verdict);
+});
+
+test('the shards of a search give one finding for one cause', async () => {
+  const ending = async (rest: number): Promise<Ending> => {
+    const isOwn = (index: number) => index % 2 === rest;
+    const { runs, ...found } = await searchInMemory(
+      { dials: { failedWrites: 'applies' } },
+      { seed: 1, runs: 20, isOwn },
+    );
+    const report = { ...found, machines: [], without: [] };
+    return ['fail', { moves: [], runs, tried: [], report }];
+  };
+  const { report, folder } = merged('explore', await ending(0), await ending(1));
+  const [path = ''] = globSync(join(folder, 'explore.json'));
+  const { findings, runs } = JSON.parse(readFileSync(path, 'utf8'));
+  expect(report).toMatchObject({ verdict: 'fail', because: expect.stringContaining('phantoms') });
+  expect(findings).toMatchObject([{ status: 'confirmed', schedules: { length: 2 } }]);
+  expect(runs.length).toBeGreaterThanOrEqual(2);
 });
 
 test.for(['run', 'gate', 'explore', 'compare', 'test'] as const)(
