@@ -46,6 +46,8 @@ const CHANGE_BONUS = 0.25;
 const REPEAT_PENALTY = 0.5;
 /** An event that also happens in a healthy cluster is probably no stage of a recovery. */
 const ROUTINE_PENALTY = 2;
+/** A fault at the event tests only the beginning of a stage that lasts longer than this. */
+const LONG_STAGE_MS = 200;
 const KEPT_OCCURRENCES = 4;
 const SEEDS = 2 ** 31 - 1;
 
@@ -159,14 +161,18 @@ export class ScheduleGenerator {
     return [{ move, injection: afterRecovery(move.fault(randomDuration(move, random)), target) }];
   }
 
-  /** The most severe fault is first. The others follow in an order that the seed decides for each moment. */
+  /**
+   * The most severe fault comes first at once, and then later in the stage that the event begins. The others follow in
+   * an order that the seed decides for each moment. Each further round is late.
+   */
   #nextFaultAt(moment: Moment, known: KnownMoment): FurtherFault {
     const [first, ...others] = furtherFaultsAt(moment, this.#promise);
-    const all = [first, ...shuffled(others, seededRandom(this.#seed, moment.key))];
-    const fault = all[known.tries % all.length];
-    if (fault === undefined) throw new RangeError(`no fault can be injected at ${moment.key}`);
+    if (first === undefined) throw new RangeError(`no fault can be injected at ${moment.key}`);
+    const late = moment.lastsMs > LONG_STAGE_MS ? [{ ...first, isLate: true }] : [];
+    const all = [first, ...late, ...shuffled(others, seededRandom(this.#seed, moment.key))];
+    const fault = all[known.tries % all.length] ?? first;
     known.tries += 1;
-    return { ...fault, isLate: known.tries > all.length };
+    return known.tries > all.length ? { ...fault, isLate: true } : fault;
   }
 }
 
