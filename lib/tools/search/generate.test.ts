@@ -50,6 +50,20 @@ test('a second machine is hit in a recovery only if the topology should survive 
   ).toBe(1);
 });
 
+test('a state that the dry run would refuse is no moment', async () => {
+  const statesIn = async (promise: SurvivalPromise) =>
+    (await first(8, promise, 1))
+      .flat()
+      .filter(({ injection: { event } }) => event && 'state' in event);
+  const promise = toyPromise();
+  const systems = promise.topology.systems.map((one) => ({
+    ...one,
+    states: { other: 'any' as const },
+  }));
+  expect(await statesIn(promise)).not.toEqual([]);
+  expect(await statesIn({ ...promise, topology: { ...promise.topology, systems } })).toEqual([]);
+});
+
 test('without events, every move is tried before any is repeated', () => {
   const promise = toyPromise();
   const generator = new ScheduleGenerator(promise, 3);

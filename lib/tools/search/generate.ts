@@ -1,8 +1,11 @@
 import { type Random, seededRandom, shuffled } from '../../core/async/random.ts';
+import { none } from '../../faults/none.ts';
 import type { History } from '../../history/events.ts';
 import type { Move, SurvivalPromise } from '../../model/product/survival-promise.ts';
 import { defaultTiming } from '../../model/scenario/scenario.ts';
 import { afterRecovery, at } from '../../model/scenario/schedule.ts';
+import { eventNode } from '../../model/scenario/target.ts';
+import { refusalOf } from '../../run/preflight/check-scenario.ts';
 import { type FurtherFault, furtherFaultsAt, withFurtherFault } from './further-faults.ts';
 import { type GeneratedFault, keyOf, type Moment, reactionsIn } from './moments.ts';
 import { randomDuration, targetOf } from './moves.ts';
@@ -123,7 +126,8 @@ export class ScheduleGenerator {
   }
 
   #add(moment: Moment): void {
-    if (furtherFaultsAt(moment, this.#promise).length === 0) return;
+    if (furtherFaultsAt(moment, this.#promise).length === 0 || !canAwait(moment, this.#promise))
+      return;
     const { seen } = this.#moments.getOrInsertComputed(moment.key, (key) => {
       const tries = this.#isOwn(Math.floor(seededRandom(this.#seed, key).next() * SEEDS)) ? 0 : 1;
       return { seen: [], tries, effort: tries - (moment.isChange ? CHANGE_BONUS : 0) };
@@ -174,6 +178,16 @@ export class ScheduleGenerator {
     known.tries += 1;
     return known.tries > all.length ? { ...fault, isLate: true } : fault;
   }
+}
+
+/** A node may report a state that the dry run does not know, and a refused schedule would end the search. */
+function canAwait({ event }: Moment, { topology, workloads }: SurvivalPromise): boolean {
+  if ('log' in event) return true;
+  const schedule = [at(0, none({ lasts: 1 }), eventNode(), { event })];
+  return (
+    refusalOf({ name: 'explore', title: '', topology, workloads, schedule, expect: [] }) ===
+    undefined
+  );
 }
 
 /** Picks one of the choices with the least effort, and charges it for an episode. */

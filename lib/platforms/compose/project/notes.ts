@@ -15,10 +15,10 @@ export function notesOn(
 ): readonly string[] {
   const { project } = plan;
   const { stores } = planStorage(plan, () => []);
-  const near = (name: string) =>
-    name.startsWith('/')
-      ? relative(projectFolder(plan.source), name) || 'the folder of the project'
-      : name;
+  const near = (name: string): string => {
+    const inside = name.startsWith('/') ? relative(projectFolder(plan.source), name) : name;
+    return inside.startsWith('../../') ? name : inside || 'the folder of the project';
+  };
   const reduced = Object.entries(project.services).flatMap(([name, service]) => {
     const { granted, denied } = capabilitiesOf(service);
     if (denied.length === 0) return [];
