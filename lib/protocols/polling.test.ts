@@ -1,5 +1,5 @@
 import { expect, test, vi } from 'vitest';
-import { pollOver, unreachable } from './polling.ts';
+import { containerStates, pollOver, unreachable } from './polling.ts';
 
 const up = { ...unreachable, reachable: true };
 const lost = { ...unreachable, error: 'the connection is lost' };
@@ -28,4 +28,11 @@ test('a poll opens at most one connection', async () => {
   await using watcher = pollOver(connect, async () => up, { ifLost: 'reconnect' });
   expect(await watcher.observe()).toEqual(lost);
   expect(connect).toHaveBeenCalledOnce();
+});
+
+test('the state of a container has the name of its service as the key, without its machine', () => {
+  expect(containerStates([{ id: 'db1/cron' }, { id: 'web-2' }])).toEqual({
+    cron: 'any',
+    'web-2': 'any',
+  });
 });

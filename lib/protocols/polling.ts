@@ -3,7 +3,14 @@ import { within } from '../core/async/within.ts';
 import { wordsOf } from '../core/errors/client-errors.ts';
 import { unreadableField } from '../core/errors/unreadable-answer.ts';
 import type { Machine } from '../model/cluster/machine.ts';
-import type { Observation, Redundancy, Watcher } from '../model/scenario/system.ts';
+import { serviceNameOf } from '../model/deployment/plan.ts';
+import {
+  anyValueOf,
+  type Observation,
+  type Redundancy,
+  type States,
+  type Watcher,
+} from '../model/scenario/system.ts';
 import { isRefusal } from './members.ts';
 
 export const unreachable: Observation = { reachable: false, role: 'none', members: [], state: {} };
@@ -86,6 +93,10 @@ export const watchContainers =
     },
     [Symbol.asyncDispose]: async () => undefined,
   });
+
+/** What `watchContainers` reports for these containers. The values depend on the platform. */
+export const containerStates = (containers: readonly { readonly id: string }[]): States =>
+  anyValueOf(...containers.map(serviceNameOf));
 
 /** For a system whose replication cannot be seen. That all nodes are up is not known to be redundancy. */
 export function allUp(observations: ReadonlyMap<string, Observation>): Redundancy {

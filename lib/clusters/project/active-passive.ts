@@ -59,6 +59,7 @@ export function systemOf(
       [Symbol.asyncDispose]: async () => undefined,
     }),
     minPollIntervalMs: CONTAINER_POLL_MS,
+    states: {},
     redundancy: (observations) => redundancyOf(observations, entry, manager),
     traffic: virtualTraffic([entry]),
     dataModels: Object.fromEntries(

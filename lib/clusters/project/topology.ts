@@ -11,9 +11,13 @@ import { type PlannedContainer, pathOf, serviceNameOf } from '../../model/deploy
 import type { DeploymentPlatform, OwnOptions } from '../../model/deployment/platform.ts';
 import type { UserProject } from '../../model/deployment/project.ts';
 import type { System } from '../../model/scenario/system.ts';
-import { anyValueOf } from '../../model/scenario/system.ts';
 import type { ServicePlan, Topology } from '../../model/scenario/topology.ts';
-import { allUp, CONTAINER_POLL_MS, watchContainers } from '../../protocols/polling.ts';
+import {
+  allUp,
+  CONTAINER_POLL_MS,
+  containerStates,
+  watchContainers,
+} from '../../protocols/polling.ts';
 import { serverOn } from '../../protocols/servers.ts';
 import { systemOf } from './active-passive.ts';
 import { type Deployed, withRevisions } from './applied-revisions.ts';
@@ -92,7 +96,9 @@ function topologyOf(planned: Deployed): Topology {
     redundancy: allUp,
     traffic: virtualTraffic(planned.systems.flatMap(({ members }) => members.entries)),
     roles: [],
-    states: anyValueOf(...plan.containers.map(({ id }) => id)),
+    states: containerStates(
+      plan.containers.filter((one) => serviceOf(one, planned, project).system === OTHERS),
+    ),
     dataModels: {},
   };
   const machines = [...names].map((name) => ({

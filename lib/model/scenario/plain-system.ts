@@ -14,7 +14,14 @@ import {
   untilAccepts,
   untilRedundant,
 } from './forming.ts';
-import type { FormOptions, Observation, Redundancy, System, Watcher } from './system.ts';
+import {
+  anyValueOf,
+  type FormOptions,
+  type Observation,
+  type Redundancy,
+  type System,
+  type Watcher,
+} from './system.ts';
 
 /** What a product reports about one machine. */
 export interface Status extends Partial<Pick<Observation, 'role' | 'members' | 'unreadable'>> {
@@ -70,7 +77,8 @@ export function plainSystem(options: PlainSystemOptions): System {
       await allAfterSettled(group.map((service) => stopIfRunning(service, withinMs)));
     }
   };
-  return { ...(statusOf === undefined && { roles: [] }), ...system, form, stop, watch, redundancy };
+  const reports = { states: anyValueOf('problem'), ...(statusOf === undefined && { roles: [] }) };
+  return { ...reports, ...system, form, stop, watch, redundancy };
 }
 
 function watcherOf(

@@ -256,8 +256,8 @@ export interface System {
   readonly images?: readonly string[];
   /** The roles that its machines can report. By default, they may report either. */
   readonly roles?: readonly ('primary' | 'replica')[];
-  /** What its machines can report in their state. By default, anything. */
-  readonly states?: States | undefined;
+  /** What its machines can report in their state. Absent for a user's own product, which may report anything. */
+  readonly states?: States;
   /** Set if it may have a primary that Blackstart cannot see. */
   readonly hidesRoles?: true;
   /** Called before it is formed, in a run whose members can change. */

@@ -1,6 +1,11 @@
 import { z } from 'zod';
 import { sum } from '../../core/lists.ts';
-import type { Observation, Redundancy } from '../../model/scenario/system.ts';
+import {
+  anyValueOf,
+  type Observation,
+  type Redundancy,
+  type States,
+} from '../../model/scenario/system.ts';
 import type { Members } from '../members.ts';
 import { unreachable } from '../polling.ts';
 import { poolSchema } from './pools.ts';
@@ -58,6 +63,12 @@ export function healthOf({
     },
   } as const satisfies Observation;
 }
+
+export const HEALTH_STATES: States = {
+  manager: ['true', 'false'],
+  changingPrimaries: ['true'],
+  ...anyValueOf('quorum', 'osds', 'up', 'in', 'placementGroups', 'clean', 'states'),
+};
 
 /** Background activities that do not reduce the health of an active+clean placement group. */
 const HOUSEKEEPING = new Set(['scrubbing', 'deep', 'snaptrim', 'snaptrim_wait']);

@@ -15,7 +15,14 @@ import { cephBlocks, cephObjects } from './data-models.ts';
 import { GATEWAY, type LaterLogins, logIn } from './login.ts';
 import type { CephOptions } from './options.ts';
 import { choosePools, type DumpedPool, describePools, OURS, poolsFor } from './pools.ts';
-import { clusterRedundancy, observationOf, osdsUpOn, type Status, statusSchema } from './status.ts';
+import {
+  clusterRedundancy,
+  HEALTH_STATES,
+  observationOf,
+  osdsUpOn,
+  type Status,
+  statusSchema,
+} from './status.ts';
 
 /** The monitors write each poll to their audit log. */
 const POLL_MS = 1_000;
@@ -62,6 +69,7 @@ export function cephSystem(members: Members, options: CephOptions): ProtocolSyst
       return `Ceph ${/\d\S*/.exec(version)?.[0] ?? version}`;
     },
     minPollIntervalMs: POLL_MS,
+    states: { ...HEALTH_STATES, monitors: 'any' },
     redundancy: clusterRedundancy,
     healthChecks: async () => [{ name: `${name}/gateway`, needs: [], check: assertGatewayWorks }],
     traffic: {

@@ -15,7 +15,7 @@ import {
   serversFor,
 } from '../members.ts';
 import { loginOptions, reference, wireOptions } from '../options.ts';
-import { allUp, CONTAINER_POLL_MS, watchContainers } from '../polling.ts';
+import { allUp, CONTAINER_POLL_MS, containerStates, watchContainers } from '../polling.ts';
 import type { WireProtocol } from '../protocol.ts';
 import { firstOf, type Server } from '../servers.ts';
 import { type HttpTarget, openHttpClient, requestOf } from './client.ts';
@@ -110,6 +110,7 @@ function httpSystem(members: Members, options: HttpOptions): ProtocolSystem {
     logIn: async (server, inRun) =>
       (await connectHttp(endpointOf(server, inRun), CONNECT_WITHIN_MS)).destroy(),
     watch: watchContainers(name, 'none'),
+    states: containerStates(nodes),
     minPollIntervalMs: CONTAINER_POLL_MS,
     redundancy: allUp,
     healthChecks: (machines, [first]) => {

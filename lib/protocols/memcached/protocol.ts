@@ -11,7 +11,7 @@ import { firstOf, serverOn } from '../servers.ts';
 import { memcachedCache } from './cache.ts';
 import { get, MEMCACHED_PORT } from './commands.ts';
 import { hashClient, type MemcachedClient } from './settings.ts';
-import { memcachedRedundancy, watchMemcached } from './watch.ts';
+import { MEMCACHED_STATES, memcachedRedundancy, watchMemcached } from './watch.ts';
 
 const memcachedOptions = z.strictObject({ protocol: z.literal('memcached'), ...wireOptions });
 
@@ -67,6 +67,7 @@ function memcachedSystem(members: Members): ProtocolSystem {
       if (answer === 'late') throw new Error(`no response within ${CONNECT_WITHIN_MS} ms`);
     },
     watch: (machine) => watchMemcached(endpointOf(serverOn(nodes, machine), machine)),
+    states: MEMCACHED_STATES,
     product: async (machine) => {
       const endpoint = endpointOf(serverOn(nodes, machine), machine);
       const connection = await connectLines(endpoint, endpoint.port, CONNECT_WITHIN_MS);

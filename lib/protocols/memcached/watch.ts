@@ -1,4 +1,9 @@
-import type { Observation, Redundancy, Watcher } from '../../model/scenario/system.ts';
+import {
+  anyValueOf,
+  type Observation,
+  type Redundancy,
+  type Watcher,
+} from '../../model/scenario/system.ts';
 import { connectLines } from '../line-connection.ts';
 import { pollOver } from '../polling.ts';
 import { MEMCACHED_PORT, stats } from './commands.ts';
@@ -28,6 +33,8 @@ export const observationOf = (name: string, facts: ReadonlyMap<string, string>):
     evictions: Number(facts.get('evictions')),
   },
 });
+
+export const MEMCACHED_STATES = anyValueOf('version', 'uptimeSeconds', 'items', 'evictions');
 
 /** Redundancy is full if every server responds. There is no replication to check. */
 export function memcachedRedundancy(observations: ReadonlyMap<string, Observation>): Redundancy {

@@ -20,7 +20,7 @@ import { cloudOrders } from './cloud-orders.ts';
 import { validation } from './keystone/identity.ts';
 import { listProjects, type Projects, projectSet } from './keystone/projects.ts';
 import { keystoneHeldTokens, keystoneTokens } from './keystone/tokens.ts';
-import { keystoneRedundancy, watchNode } from './keystone/watch.ts';
+import { KEYSTONE_STATES, keystoneRedundancy, watchNode } from './keystone/watch.ts';
 import type { OpenstackOptions } from './options.ts';
 
 /** A project costs Keystone up to a second on a busy host, and may wait behind a login. */
@@ -56,6 +56,7 @@ export function openstackSystem(members: Members, options: OpenstackOptions): Pr
     },
     notes: () => notes,
     watch: cloudWatch(members, cloud),
+    states: KEYSTONE_STATES,
     minPollIntervalMs: 2_000,
     redundancy: keystoneRedundancy,
     healthChecks: async (machines) => tokenChecks(members, cloud, firstOf(machines)),

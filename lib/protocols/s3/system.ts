@@ -1,7 +1,7 @@
 import { z } from 'zod';
 import { parseJsonAnswer } from '../../core/errors/unreadable-answer.ts';
 import { sum } from '../../core/lists.ts';
-import type { Observation, Redundancy } from '../../model/scenario/system.ts';
+import { anyValueOf, type Observation, type Redundancy } from '../../model/scenario/system.ts';
 import { connectorOf } from '../connector.ts';
 import { CONNECT_WITHIN_MS, type Members, type ProtocolSystem } from '../members.ts';
 import { allUp } from '../polling.ts';
@@ -56,6 +56,7 @@ export function s3System(members: Members, options: S3Options): ProtocolSystem {
       };
     },
     minPollIntervalMs: 500,
+    states: anyValueOf('drives', 'healthyDrives'),
     redundancy: (observations) => (seesDrives ? driveRedundancy : allUp)(observations),
     roles: [],
     bulk: s3Bulk(connector, bucket),

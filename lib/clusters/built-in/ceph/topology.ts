@@ -13,7 +13,7 @@ import { CEPH, CLIENT_MACHINE, cephVersions } from './constants.ts';
 import { formCeph, stopCeph } from './form.ts';
 import { withOpenstack } from './openstack/topology.ts';
 import { assertConfiguration, gatewayPlan, nodePlan, OSD_SERVICES } from './plan.ts';
-import { cephRedundancy, watchCeph } from './watch.ts';
+import { CEPH_STATES, cephRedundancy, watchCeph } from './watch.ts';
 
 /** The nodes of the prebuilt cluster in images/ceph. Each has a monitor, a manager and an OSD. */
 const NODES = [1, 2, 3];
@@ -101,6 +101,7 @@ function cephCluster(options: CephOptions): Topology {
         stop: stopCeph,
         parts: { nodes: OSD_SERVICES },
         watch: watchCeph,
+        states: CEPH_STATES,
         redundancy: cephRedundancy,
         dataModels: { objects: cephObjects(access), block: cephBlocks(access) },
       },

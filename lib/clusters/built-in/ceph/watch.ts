@@ -1,8 +1,13 @@
 import { z } from 'zod';
 import { parseAnswer } from '../../../core/errors/unreadable-answer.ts';
 import { hasPower, type Machine } from '../../../model/cluster/machine.ts';
-import type { Observation, Redundancy, Watcher } from '../../../model/scenario/system.ts';
-import { healthOf, healthSchema, redundancyOf } from '../../../protocols/ceph/status.ts';
+import type { Observation, Redundancy, States, Watcher } from '../../../model/scenario/system.ts';
+import {
+  HEALTH_STATES,
+  healthOf,
+  healthSchema,
+  redundancyOf,
+} from '../../../protocols/ceph/status.ts';
 import {
   connectJsonLines,
   type JsonConnection,
@@ -40,6 +45,12 @@ export function watchCeph(machine: Machine): Watcher {
     return roleOf(parseAnswer('mon_status', answer, monSchema));
   });
 }
+
+export const CEPH_STATES: States = {
+  monitor: ['leader', 'peon', 'probing', 'electing', 'synchronizing', 'shutdown'],
+  epoch: 'any',
+  ...HEALTH_STATES,
+};
 
 /** A machine without a monitor has no role. The monitors report whether its OSDs are up. */
 const watchOsdHost = (machine: Machine): Watcher => ({

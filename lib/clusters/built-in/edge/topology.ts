@@ -12,7 +12,7 @@ import { formEdge, stopEdge } from './form.ts';
 import { lvs } from './lvs.ts';
 import { EDGE, edgeVersions, FILES } from './names.ts';
 import { edgePlans } from './plan.ts';
-import { edgeRedundancy, watchEdge } from './watch.ts';
+import { EDGE_STATES, edgeRedundancy, watchEdge } from './watch.ts';
 
 const optionsSchema = z.strictObject({
   machines: z
@@ -141,6 +141,7 @@ function edgeMachines({
         stop: stopEdge,
         parts: { nodes: ['haproxy'] },
         watch,
+        states: EDGE_STATES,
         redundancy,
         dataModels: { requests: edgeRequests },
       },

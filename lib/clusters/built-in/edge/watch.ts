@@ -1,6 +1,12 @@
 import { sum } from '../../../core/lists.ts';
 import type { Machine } from '../../../model/cluster/machine.ts';
-import type { Observation, Redundancy, Watcher } from '../../../model/scenario/system.ts';
+import {
+  anyValueOf,
+  type Observation,
+  type Redundancy,
+  type States,
+  type Watcher,
+} from '../../../model/scenario/system.ts';
 import { keepAliveAgent, requestHttp } from '../../../protocols/http/request.ts';
 import { STATE_PORT, STATS_PORT, statePage, type VirtualAddress } from './names.ts';
 import { watchVipOwnership } from './vip-ownership.ts';
@@ -94,6 +100,11 @@ function observationOf(
     },
   };
 }
+
+export const EDGE_STATES: States = {
+  ...anyValueOf('holds', 'keepalived', 'servers', 'inUse', 'connections'),
+  hidesServers: ['true'],
+};
 
 const healthyCount = (servers: readonly BackendServer[]): string =>
   `${servers.filter(isHealthy).length} of ${servers.length}`;

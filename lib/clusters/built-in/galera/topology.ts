@@ -276,6 +276,7 @@ const arbitrator: System = {
     };
   },
   roles: [],
+  states: { reach: ['accepts', 'refuses', 'silent'] },
   dataModels: {},
 };
 

@@ -10,7 +10,10 @@ import {
   keystoneHeldTokens,
   keystoneTokens,
 } from '../../../protocols/openstack/keystone/tokens.ts';
-import { keystoneRedundancy } from '../../../protocols/openstack/keystone/watch.ts';
+import {
+  KEYSTONE_STATES,
+  keystoneRedundancy,
+} from '../../../protocols/openstack/keystone/watch.ts';
 import { listFolder } from '../../config-files/list-folder.ts';
 import { identityAt, logIn } from './clients/login.ts';
 import { keystoneProjects } from './clients/projects.ts';
@@ -97,6 +100,7 @@ function keystones({
         stop: stopKeystone,
         parts: { nodes: [KEYSTONE], proxies: ['haproxy'] },
         watch: watchKeystone,
+        states: KEYSTONE_STATES,
         minPollIntervalMs: 1_000,
         redundancy: keystoneRedundancy,
         roles: [],

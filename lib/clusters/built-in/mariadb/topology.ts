@@ -19,7 +19,7 @@ import {
   virtualIpOf,
 } from './names.ts';
 import { type Deployment, deploymentOf, type MariadbOptions, mariadbOptions } from './options.ts';
-import { mariadbRedundancy, watchMariadb } from './watch.ts';
+import { MARIADB_STATES, mariadbRedundancy, watchMariadb } from './watch.ts';
 
 const versions: Versions = {
   program: 'MariaDB',
@@ -40,7 +40,7 @@ function replicated(options: MariadbOptions): Topology {
   // The protocol does not know the failover managers, or that semi-synchronous replication has fallen back.
   const status = {
     watch: watchMariadb,
-    states: undefined,
+    states: MARIADB_STATES,
     redundancy: mariadbRedundancy(deployment),
   };
   return {

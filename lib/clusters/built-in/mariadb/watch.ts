@@ -1,7 +1,13 @@
 import { monotonicClock } from '../../../core/async/clock.ts';
 import { FALLEN_BACK, SEMI_SYNC } from '../../../judge/measures/durability/async-fallback.ts';
 import type { Host, Machine } from '../../../model/cluster/machine.ts';
-import type { Observation, Redundancy, Watcher } from '../../../model/scenario/system.ts';
+import {
+  anyValueOf,
+  type Observation,
+  type Redundancy,
+  type States,
+  type Watcher,
+} from '../../../model/scenario/system.ts';
 import { keepAliveAgent, requestHttp } from '../../../protocols/http/request.ts';
 import { lagTracker, perCluster } from '../../../protocols/lag.ts';
 import { admin, type SqlConnection } from '../../../protocols/mysql/connection.ts';
@@ -40,6 +46,13 @@ export function watchMariadb(machine: Machine, all: readonly Machine[]): Watcher
   };
   return watchSql(machine, observe, admin);
 }
+
+export const MARIADB_STATES: States = {
+  link: ['up', 'connecting', 'stopped'],
+  [SEMI_SYNC]: ['on', FALLEN_BACK],
+  status: ['works', 'waits', 'ended'],
+  ...anyValueOf('source', 'problem'),
+};
 
 const trackerOf = perCluster(lagTracker);
 

@@ -22,7 +22,11 @@ import {
   hashClient,
   type MemcachedClient,
 } from '../../../protocols/memcached/settings.ts';
-import { memcachedRedundancy, watchMemcached } from '../../../protocols/memcached/watch.ts';
+import {
+  MEMCACHED_STATES,
+  memcachedRedundancy,
+  watchMemcached,
+} from '../../../protocols/memcached/watch.ts';
 import { cacheKey } from '../../../protocols/operations.ts';
 import { listFolder } from '../../config-files/list-folder.ts';
 import { MEMCACHED } from './names.ts';
@@ -85,6 +89,7 @@ function servers({ nodes = 3, config, overlays = [], client }: MemcachedOptions)
         stop: stopMemcached,
         parts: { nodes: [MEMCACHED], areAlike: true },
         watch: watchMemcached,
+        states: MEMCACHED_STATES,
         redundancy: memcachedRedundancy,
         roles: [],
         dataModels: { cache: { ...memcachedCache(clients), misses: missedServers } },

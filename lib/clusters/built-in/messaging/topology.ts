@@ -22,7 +22,7 @@ import { RABBITMQ } from '../rabbitmq/constants.ts';
 import { rabbitmq } from '../rabbitmq/topology.ts';
 import { messagingProcedures } from './clients/rpc.ts';
 import { CALLERS, LINES_PORT, MESSAGING, serverNamed } from './names.ts';
-import { messagingRedundancy, watchMessaging } from './watch.ts';
+import { MESSAGING_STATES, messagingRedundancy, watchMessaging } from './watch.ts';
 
 const optionsSchema = z.strictObject({
   servers: z
@@ -119,6 +119,7 @@ function serversAndCallers({
         // A fanout is answered by the broker alone.
         parts: { nodes: ['server', ...brokers] },
         watch: watchMessaging,
+        states: MESSAGING_STATES,
         redundancy: messagingRedundancy,
         roles: [],
         dataModels: { rpc: messagingProcedures() },

@@ -1,6 +1,6 @@
 import { z } from 'zod';
 import type { Host, Machine } from '../../../model/cluster/machine.ts';
-import type { Observation, Redundancy, Watcher } from '../../../model/scenario/system.ts';
+import type { Observation, Redundancy, States, Watcher } from '../../../model/scenario/system.ts';
 import { unreachable } from '../../../protocols/polling.ts';
 import { type GatewayConnection, openGatewayConnection } from '../clients/gateway-connection.ts';
 import { CALLERS, LINES_PORT } from './names.ts';
@@ -49,6 +49,8 @@ export function watchMessaging(machine: Machine, all: readonly Machine[]): Watch
     },
   };
 }
+
+export const MESSAGING_STATES: States = { answered: ['true', 'false'], broker: 'any' };
 
 const reachable = ({ name }: Host): Observation => ({
   reachable: true,

@@ -9,12 +9,13 @@ import {
   whileRunning,
 } from '../../../model/scenario/forming.ts';
 import { assertAlive } from '../../../model/scenario/plain-system.ts';
-import type {
-  FormOptions,
-  Observation,
-  Redundancy,
-  System,
-  Watcher,
+import {
+  anyValueOf,
+  type FormOptions,
+  type Observation,
+  type Redundancy,
+  type System,
+  type Watcher,
 } from '../../../model/scenario/system.ts';
 import { kinds } from '../../../protocols/openstack/resources/index.ts';
 import { openGatewayConnection } from '../clients/gateway-connection.ts';
@@ -76,6 +77,7 @@ function apiOf(daemon: Daemon, ground: Infrastructure): System {
 const listenerOf = (daemon: Daemon, { broker }: Infrastructure): System => ({
   ...systemOf(daemon.name, [DEPLOYER, ...(daemon.after ?? [])]),
   watch: (machine, _, allMachines = []) => watchRpc(machine, { daemon, broker, allMachines }),
+  states: anyValueOf('broker', 'through', 'pingedEveryMs', 'listed'),
 });
 
 const systemOf = (name: string, after: readonly string[]): Omit<System, 'watch'> => ({
@@ -86,6 +88,7 @@ const systemOf = (name: string, after: readonly string[]): Omit<System, 'watch'>
   minPollIntervalMs: POLL_INTERVAL_MS,
   redundancy: openstackRedundancy,
   roles: [],
+  states: {},
   dataModels: {},
 });
 

@@ -31,6 +31,7 @@ export function appliance(name: string): System {
     minPollIntervalMs: 250,
     dataModels: {},
     roles: [],
+    states: {},
     form: async (machines, options) => {
       const services = servicesOf(machines, name, [name]);
       await allAfterSettled(services.map(startUnlessRunning));

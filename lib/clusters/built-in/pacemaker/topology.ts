@@ -27,7 +27,7 @@ import { pacemakerMachines } from './plan.ts';
 import { powerSwitch } from './power-switch.ts';
 import { watchWithReplication } from './replication.ts';
 import { stackOf } from './resolve-options.ts';
-import { pacemakerRedundancy, watchNode } from './watch.ts';
+import { PACEMAKER_STATES, pacemakerRedundancy, watchNode } from './watch.ts';
 
 export type { PacemakerOptions } from './options.ts';
 
@@ -80,6 +80,7 @@ function cluster(options: PacemakerOptions): Topology {
         form: (nodes, how) => formPacemaker(nodes, { ...how, withinMs }),
         stop: (nodes, how) => stopPacemaker(nodes, { ...how, withinMs }),
         watch: stack.service === 'replicated-database' ? watchWithReplication : watchNode,
+        states: PACEMAKER_STATES,
         redundancy: pacemakerRedundancy,
         preloadMiB,
         ...(bulk && { bulk }),

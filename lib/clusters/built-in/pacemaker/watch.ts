@@ -6,7 +6,13 @@ import {
   viewState,
 } from '../../../model/cluster/fencing/cluster-manager.ts';
 import type { Host } from '../../../model/cluster/machine.ts';
-import type { Observation, Redundancy, Watcher } from '../../../model/scenario/system.ts';
+import {
+  anyValueOf,
+  type Observation,
+  type Redundancy,
+  type States,
+  type Watcher,
+} from '../../../model/scenario/system.ts';
 import { openGatewayConnection } from '../clients/gateway-connection.ts';
 import { NODE_PORT } from './names.ts';
 
@@ -55,6 +61,14 @@ export function observationOf(
     },
   };
 }
+
+export const PACEMAKER_STATES: States = {
+  quorate: ['true', 'false'],
+  ...anyValueOf('votes', 'expectedVotes', 'sees', 'damage', 'replication'),
+  // Only the coordinator has these.
+  settled: ['true', 'false'],
+  ...anyValueOf('online', 'unclean', 'runs', 'banned', 'stopped', 'failed', 'blocked'),
+};
 
 /**
  * Redundancy is full if all nodes see each other with all votes, every resource runs, nothing is

@@ -133,7 +133,7 @@ function queueCluster(options: RabbitmqOptions): Topology {
   const notes = hasKhepri && { notes: () => [WITH_KHEPRI] };
   const spoken = throughProtocol((inRun) => ({ ...speak(inRun), ...notes }), keeps);
   // The modes add these.
-  const states = spoken.states && {
+  const states = {
     ...spoken.states,
     ...anyValueOf('link', 'power', 'streamInSync'),
   };

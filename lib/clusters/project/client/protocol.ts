@@ -17,6 +17,7 @@ import { commonOptions, fill, referencesIn, template } from '../../../protocols/
 import {
   allUp,
   CONTAINER_POLL_MS,
+  containerStates,
   unreachable,
   watchContainers,
 } from '../../../protocols/polling.ts';
@@ -164,6 +165,7 @@ function clientSystem(members: Members, options: ClientOptions): ProtocolSystem 
     ];
     return {
       watch: watchContainers(name, 'unknown'),
+      states: containerStates(nodes),
       minPollIntervalMs: CONTAINER_POLL_MS,
       redundancy: allUp,
       notes,
@@ -191,6 +193,7 @@ function clientSystem(members: Members, options: ClientOptions): ProtocolSystem 
       };
     },
     minPollIntervalMs: STATUS_EVERY_MS,
+    states: { error: 'any' },
     redundancy: allHaveRoles,
     dataModels,
   };

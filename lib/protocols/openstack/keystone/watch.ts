@@ -2,7 +2,7 @@ import { monotonicClock } from '../../../core/async/clock.ts';
 import { within } from '../../../core/async/within.ts';
 import { wordsOf } from '../../../core/errors/client-errors.ts';
 import { unreadableField } from '../../../core/errors/unreadable-answer.ts';
-import type { Observation, Redundancy, Watcher } from '../../../model/scenario/system.ts';
+import type { Observation, Redundancy, States, Watcher } from '../../../model/scenario/system.ts';
 import { type Api, send } from '../api.ts';
 
 export interface WatchOptions {
@@ -56,6 +56,11 @@ export function watchNode(
     [Symbol.asyncDispose]: async () => undefined,
   };
 }
+
+export const KEYSTONE_STATES: States = {
+  api: ['answers *', 'no answer'],
+  database: ['reached', 'not reached: *', 'no answer', 'not asked yet', 'not known'],
+};
 
 type Failure = Pick<Observation, 'error' | 'unreadable'>;
 

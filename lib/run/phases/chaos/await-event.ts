@@ -50,7 +50,7 @@ export async function awaitEvent(
   return seen;
 }
 
-/** Not every system declares its states, so the dry run may have accepted a wrong key. */
+/** A user's own product declares no states, so the dry run may have accepted a wrong key. */
 function unknownKeys(event: AwaitedEvent, { observations }: InjectAndHealOptions): string {
   if (!('state' in event)) return '';
   const polls = observations()
