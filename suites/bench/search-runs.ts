@@ -3,7 +3,7 @@ import { searchInMemory } from '../../lib/testing/simulated/search-in-memory.ts'
 import { table } from './tables.ts';
 
 const SEEDS = 10;
-const BUDGET_RUNS = 60;
+const BUDGET_RUNS = 100;
 
 /** For each defect of the simulated cluster: how many schedules a search runs until one fails, over ten seeds. */
 export async function searchRuns(

@@ -11,8 +11,8 @@ export interface FurtherFault {
   readonly move: Move;
   /** The node of the event, one that it may depend on, or the machines of a blackout. */
   readonly on: 'event' | 'peer' | 'group';
-  /** Set if it comes at a random time before the node's next event, and not at once. */
-  readonly isLate?: boolean;
+  /** Set if any time before the node's next event is equally likely for it. By default, early times are likelier. */
+  readonly isLate?: boolean | undefined;
 }
 
 /**
@@ -67,7 +67,7 @@ export function withFurtherFault(
   { move, on, isLate }: FurtherFault,
   { promise, random }: Search,
 ): readonly GeneratedFault[] {
-  const { t, machine, event, after, lastsMs, key } = moment;
+  const { t, machine, event, after, key } = moment;
   const [first, ...further] = after;
   const last = after.at(-1);
   if (first === undefined || last === undefined) throw new RangeError(`no fault has led to ${key}`);
@@ -84,7 +84,7 @@ export function withFurtherFault(
   const isDuring = t < last.until;
   // What matters is the moment of the fault, so it is short.
   const [leastMs, mostMs] = move.lastsMs;
-  const afterMs = isLate ? Math.round(random.next() * Math.min(lastsMs, LATEST_MS)) : 0;
+  const afterMs = delayAt(moment, { isLate, random });
   const awaited = {
     ...event,
     ...(watched && { on: watched }),
@@ -105,6 +105,24 @@ export function withFurtherFault(
     })),
     { move, injection, moment: key },
   ];
+}
+
+/** A fault takes at least this long to take effect. */
+const SOONEST_MS = 10;
+
+/**
+ * The time from an event to its fault. Nothing says when in a stage the danger is, so it is log-uniform: 10 to 100 ms
+ * is as likely as 100 to 1,000 ms. After a rename, the danger is that the folder is not yet flushed.
+ */
+function delayAt(
+  { event, lastsMs }: Moment,
+  { isLate, random }: Pick<FurtherFault, 'isLate'> & Pick<Search, 'random'>,
+): number {
+  const mostMs = Math.min(Math.max(lastsMs, SOONEST_MS), LATEST_MS);
+  if (isLate) return Math.round(random.next() * mostMs);
+  return 'log' in event
+    ? Math.round(SOONEST_MS * (mostMs / SOONEST_MS) ** random.next()) - SOONEST_MS
+    : 0;
 }
 
 function targetFor({ move, on }: FurtherFault, peer: Target): Target {

@@ -49,7 +49,7 @@ const CHANGE_BONUS = 0.25;
 const REPEAT_PENALTY = 0.5;
 /** An event that also happens in a healthy cluster is probably no stage of a recovery. */
 const ROUTINE_PENALTY = 2;
-/** A fault at the event tests only the beginning of a stage that lasts longer than this. */
+/** An early fault tests only the beginning of a stage that lasts longer than this. */
 const LONG_STAGE_MS = 200;
 const KEPT_OCCURRENCES = 4;
 const SEEDS = 2 ** 31 - 1;
@@ -166,7 +166,7 @@ export class ScheduleGenerator {
   }
 
   /**
-   * The most severe fault comes first at once, and then later in the stage that the event begins. The others follow in
+   * The most severe fault comes first early, and then later in the stage that the event begins. The others follow in
    * an order that the seed decides for each moment. Each further round is late.
    */
   #nextFaultAt(moment: Moment, known: KnownMoment): FurtherFault {
