@@ -132,7 +132,7 @@ const groups: Readonly<Record<string, Readonly<Record<string, CommandEntry>>>> =
   },
   'Find and reproduce failures:': {
     explore: {
-      description: 'inject random faults until the cluster loses data or does not recover in time',
+      description: 'search for the faults, and the moments, at which the cluster fails',
       load: async (exit) =>
         (await import('./commands/experiments/explore.ts')).exploreCommand(exit),
     },

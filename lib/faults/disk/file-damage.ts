@@ -168,7 +168,7 @@ function whyNoFile(
     return {
       observed: `no file ${file === undefined ? 'was written in this run' : `matches ${file}`}; its data files: ${named(all)}`,
       remedy:
-        'Set `file` to a regular file in a data folder. If the service stores its data elsewhere, name that folder in `data`.',
+        'Set `file` to a regular file in a data folder. If the service stores its data elsewhere, name that folder in `data` of its system.',
     };
   if (damage !== 'older-copy')
     return { observed: `${named(found)}: empty`, remedy: 'Set `file` to a file that has data.' };

@@ -155,7 +155,7 @@ function whyNotPattern(source: string): string | undefined {
     const reason = messageOf(error).split(': ').at(-1);
     return reason?.includes('linear time')
       ? 'expected a regular expression that runs in linear time: without backreferences, lookahead, (?i:) and counts above 16'
-      : `expected a regular expression (${reason?.toLowerCase()})`;
+      : `expected a regular expression (${reason?.toLowerCase()}); write \\ before a literal + * ? ( or [`;
   }
 }
 

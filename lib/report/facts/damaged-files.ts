@@ -23,7 +23,7 @@ export function damageNotes(history: History): readonly string[] {
     if (rejected.length === 0)
       return downNodesIn(history).some((one) => one.machine === machine)
         ? []
-        : `${machine} is back in service ${after}; it counts as repaired, unless its data is wrong`;
+        : `${machine} is back in service ${after}`;
     return rejected.map((node) => {
       const line = errorLineIn(node.lastLines);
       const how = node.state === 'no-primary' && !node.outside ? 'it had no role' : howDown(node);

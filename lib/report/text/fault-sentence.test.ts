@@ -2,6 +2,7 @@ import { expect, test } from 'vitest';
 import { proofsOfCut } from '../../faults/network/connectivity.ts';
 import { cutOf, partition, partitionSettings } from '../../faults/network/partition.ts';
 import type { EventOf, HistoryEvent } from '../../history/history.ts';
+import { directionKey } from '../../history/links.ts';
 import type { Report } from '../../judge/verdict/report.ts';
 import { faultsOf } from '../facts/faults.ts';
 import { powerRows } from '../html/timeline/power-rows.ts';
@@ -45,7 +46,7 @@ function cut(options: Partial<Parameters<typeof partition>[0]>, machines = ALL):
     fault: 'partition',
     settings,
     machines,
-    proofs: [...proofsOfCut(directions, new Set(), new Set())],
+    proofs: [...proofsOfCut(directions, new Set(directions.map(directionKey)), new Set())],
   };
 }
 
@@ -69,6 +70,23 @@ test.each<[string, Entry]>([
   ],
 ])('the summary names what was done: %s', (sentence, entry) => {
   expect(faultsSentence(faultsOf(historyWith(entry)))).toBe(`${sentence} for 1.00 s`);
+});
+
+const damage = (proof: object): Entry => ({
+  fault: 'file-damage',
+  settings: { damage: 'cut-off-end' },
+  machines: ['a'],
+  proofs: [{ statement: '', observedFrom: '', observed: '', holds: true, ...proof }],
+});
+
+test.each([
+  [
+    damage({ damaged: { file: '/data/log', services: [] } }),
+    'a was rebooted with a damaged file (cut-off-end: /data/log) in 1.00 s',
+  ],
+  [damage({ holds: false }), 'a was rebooted in 1.00 s, but the fault is not proven'],
+])('the summary says only what the proofs show: %#', (entry, sentence) => {
+  expect(faultsSentence(faultsOf(historyWith(entry)))).toBe(sentence);
 });
 
 test('a few faults are named in the summary, and more are listed below it', () => {

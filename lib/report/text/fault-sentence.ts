@@ -32,7 +32,17 @@ export function faultsSentence(injected: readonly FaultFacts[]): string {
 }
 
 /** `edge-1/haproxy was stopped`, or `Traffic from a to b was cut`. */
-export function whatWasDone({ fault, settings, extent: { names, links } }: FaultFacts): string {
+export function whatWasDone({
+  fault,
+  settings,
+  injectedProofs,
+  extent: { names, links },
+}: FaultFacts): string {
+  if (fault === 'file-damage') {
+    const files = new Set(injectedProofs.flatMap(({ damaged }) => damaged?.file ?? []));
+    if (files.size === 0) return faultPhrases('reboot').done(names);
+    return `${faultPhrases(fault).done(names)} (${settings['damage']}: ${[...files].join(', ')})`;
+  }
   if (fault === 'pause' && 'program' in settings)
     return faultPhrases(fault).done(names.map((name) => `${settings['program']} on ${name}`));
   if (fault === 'replace' && settings['address'] === 'new')
@@ -49,8 +59,12 @@ function numbered(entry: FaultFacts, first: FaultFacts): string {
   return `${isStep(entry.fault) ? 'Step' : 'Fault'} ${entry.number}${when}: ${whatWasDone(entry)}${lasted(entry)}`;
 }
 
+/** How long a fault lasted, and a warning if the sentence before it may not be true. */
+export const lasted = (facts: FaultFacts): string =>
+  `${duration(facts)}${facts.injectedProofs.every(({ holds }) => holds) ? '' : ', but the fault is not proven'}`;
+
 /** The time until healing started. The boot time of a machine is not part of its power cut. */
-export function lasted(facts: FaultFacts): string {
+function duration(facts: FaultFacts): string {
   const { fault, from = 0, to, lastsMs, backEveryMs, extent, repeat } = facts;
   if (to === undefined) return ', and no healing was observed';
   if (repeat !== undefined) return ` for ${formatMs(lastsMs)}${describeRepeat(repeat)}`;

@@ -56,6 +56,8 @@ export interface Explored extends Pick<AttemptRun, 'file' | 'folder'> {
   readonly replay: string;
   /** Set if it is unknown only because an event did not come. */
   readonly missedEvent?: true;
+  /** The waivers that it needed, each as its measure and what it is for. Absent if there are none. */
+  readonly waived?: readonly string[];
 }
 
 export interface ExploreOptions {
@@ -221,7 +223,11 @@ async function addFinding(
       ? []
       : { move, injection, ...(injection.event && moment && { moment }) };
   });
-  if (!joins(smallest.cause)) {
+  // Faults that could not be shrunk in time are no evidence of another cause.
+  const { trigger } =
+    findings.find(({ cause }) => cause.symptom === smallest.cause.symptom)?.cause ?? {};
+  const isCutShort = trigger !== undefined && budget.ended() !== undefined;
+  if (!joins(isCutShort ? { ...smallest.cause, trigger } : smallest.cause)) {
     const name = `finding-${findings.length + 1}`;
     const scenario = {
       ...withSchedule(trial.scenario, smallest.kept),
@@ -246,6 +252,11 @@ export const RECOVER_WITHIN_MS = seconds(90);
  */
 const SHORT_OF_END_MS = seconds(5);
 
+const IDLE_NODES = {
+  measure: 'missed-load',
+  reason: 'a search injects faults into idle nodes too',
+};
+
 /** A schedule as a scenario. Besides the obligations of every run, it asserts that the cluster recovers. */
 export function scenarioOfSchedule(promise: SurvivalPromise, made: GeneratedSchedule): Scenario {
   const {
@@ -265,10 +276,7 @@ export function scenarioOfSchedule(promise: SurvivalPromise, made: GeneratedSche
     title: titleOf(made.faults),
     schedule: made.faults.map(({ injection }) => injection),
     expect: [...expect, comesBack],
-    waivers: [
-      ...waivers,
-      { measure: 'missed-load', reason: 'a search injects faults into idle nodes too' },
-    ],
+    waivers: [...waivers, IDLE_NODES],
     timing: { ...promise.timing, recoverWithinMs },
   });
 }
@@ -302,7 +310,13 @@ function exploredOf(
     return { ...base, verdict: 'error', because, replay: '', file: undefined, folder: undefined };
   }
   const { report, file } = outcome;
-  const { kind, because, gaps } = report.verdict;
+  const { kind, because, gaps, waivers = [] } = report.verdict;
+  const waived = waivers
+    .filter(
+      ({ key, measure, isNeeded }) =>
+        isNeeded && key !== 'operatorStarts' && measure !== IDLE_NODES.measure,
+    )
+    .map(({ measure, on }) => (on === undefined ? measure : `${measure} on ${on}`));
   const reasons = gaps.filter(rulesOutPass);
   const isMissed =
     kind === 'unknown' && reasons.length > 0 && reasons.every(({ code }) => code === 'no-event');
@@ -314,5 +328,6 @@ function exploredOf(
     file,
     folder: shortFolder(outcome),
     ...(isMissed && { missedEvent: true }),
+    ...(waived.length > 0 && { waived: [...new Set(waived)] }),
   };
 }

@@ -99,7 +99,13 @@ export async function reduced(
     const before = tries.get(what);
     tries.set(what, most);
     for (let count = before ?? 0; count < most; count += 1) {
-      const again = await runAgain(withSchedule(first.scenario, faults), what);
+      const again = await runAgain(
+        {
+          ...withSchedule(first.scenario, faults),
+          title: faults.map(({ injection }) => describeFault(injection)).join('; '),
+        },
+        what,
+      );
       if (again === undefined || !reproduces(again.report, violation)) continue;
       trial = again;
       return true;

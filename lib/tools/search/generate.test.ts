@@ -1,5 +1,7 @@
 import { expect, test } from 'vitest';
 import type { SurvivalPromise } from '../../model/product/survival-promise.ts';
+import { at } from '../../model/scenario/schedule.ts';
+import { one } from '../../model/scenario/target.ts';
 import { refusalOf } from '../../run/preflight/check-scenario.ts';
 import { reportInMemory, toyPromise } from '../../testing/simulated/search-in-memory.ts';
 import { scenarioOfSchedule } from './explore.ts';
@@ -80,6 +82,24 @@ test('a first fault that is known to fail is not generated again', () => {
     generator.retire(made.faults.slice(0, 1));
   }
   expect(retired).toHaveLength(toyPromise().moves.length);
+});
+
+test('a fault that fails a healthy cluster is not injected at a moment either', async () => {
+  const promise = toyPromise();
+  const generator = new ScheduleGenerator(promise, 1);
+  const made = generator.next(0) as GeneratedSchedule;
+  generator.learn(
+    made,
+    (await reportInMemory(scenarioOfSchedule(promise, made), 1, { defect: 'none' })).history,
+  );
+  const furtherKinds = () =>
+    [1, 2, 3].flatMap((index) =>
+      generator.next(index)?.faults.flatMap(({ move, moment }) => (moment ? move.kind : [])),
+    );
+  expect(furtherKinds()).toContain('power-cycle');
+  for (const move of promise.moves.filter(({ kind }) => kind === 'power-cycle'))
+    generator.retire([{ move, injection: at(0, move.fault(1), one()) }]);
+  expect(new Set(furtherKinds())).toEqual(new Set(['kill']));
 });
 
 test.each([

@@ -126,13 +126,19 @@ export class ScheduleGenerator {
   }
 
   #add(moment: Moment): void {
-    if (furtherFaultsAt(moment, this.#promise).length === 0 || !canAwait(moment, this.#promise))
-      return;
+    if (this.#faultsAt(moment).length === 0 || !canAwait(moment, this.#promise)) return;
     const { seen } = this.#moments.getOrInsertComputed(moment.key, (key) => {
       const tries = this.#isOwn(Math.floor(seededRandom(this.#seed, key).next() * SEEDS)) ? 0 : 1;
       return { seen: [], tries, effort: tries - (moment.isChange ? CHANGE_BONUS : 0) };
     });
     if (seen.push(moment) > KEPT_OCCURRENCES) seen.shift();
+  }
+
+  /** A fault that fails a healthy cluster would fail at any moment. */
+  #faultsAt(moment: Moment): readonly FurtherFault[] {
+    return furtherFaultsAt(moment, this.#promise).filter(
+      ({ move }) => !this.#openings.get(move)?.isRetired,
+    );
   }
 
   #episode(random: Random): readonly GeneratedFault[] {
@@ -141,7 +147,9 @@ export class ScheduleGenerator {
       !(moment === undefined ? this.#openings.get(move) : this.#moments.get(moment))?.isRetired;
     const moments = [...this.#moments.values()].flatMap((known) => {
       const moment = known.seen.findLast(({ after }) => after.every(isOpen));
-      return known.isRetired || moment === undefined ? [] : [[moment, known] as const];
+      return known.isRetired || moment === undefined || this.#faultsAt(moment).length === 0
+        ? []
+        : [[moment, known] as const];
     });
     const share = openings.some(([, { effort }]) => effort === 0)
       ? OPENINGS.atFirst
@@ -170,7 +178,7 @@ export class ScheduleGenerator {
    * an order that the seed decides for each moment. Each further round is late.
    */
   #nextFaultAt(moment: Moment, known: KnownMoment): FurtherFault {
-    const [first, ...others] = furtherFaultsAt(moment, this.#promise);
+    const [first, ...others] = this.#faultsAt(moment);
     if (first === undefined) throw new RangeError(`no fault can be injected at ${moment.key}`);
     const late = moment.lastsMs > LONG_STAGE_MS ? [{ ...first, isLate: true }] : [];
     const all = [first, ...late, ...shuffled(others, seededRandom(this.#seed, moment.key))];

@@ -23,8 +23,6 @@ export interface Moment extends Sighting {
   readonly after: readonly InjectedFault[];
   /** How long its node then showed nothing else, in ms. */
   readonly lastsMs: number;
-  /** Whether a role, a state or a file changed at it. */
-  readonly isChange: boolean;
 }
 
 /** What a run showed after one of its faults, until the next one. */
@@ -112,7 +110,7 @@ function momentsOf(
           ...mark,
           key: keyAt(mark),
           after,
-          isChange: burst.some(({ event }) => !('log' in event)),
+          isChange: burst.some(({ isChange }) => isChange),
           lastsMs: (bursts[at + 1]?.[0] ?? mark).t - mark.t,
         };
       });

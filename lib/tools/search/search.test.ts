@@ -36,8 +36,7 @@ test('a correct cluster has no finding, and the search goes on to faults in its 
   expect(coverage.rows.some(({ tried }) => (tried['not yet back'] ?? 0) > 0)).toBe(true);
   expect(moments.hit.length).toBeGreaterThan(10);
   // These lines come on a timer, so they mark no stage of a recovery.
-  expect(moments.seen.join()).toContain('GET /metrics');
-  expect(moments.hit.join()).not.toContain('GET /metrics');
+  expect(moments.hit.join()).not.toMatch(/GET \/metrics|evicted|checkpoint|expired/);
 });
 
 test.each<[string, Partial<ToySettings>, string]>([
@@ -97,7 +96,8 @@ test('a waived failure is no finding', async () => {
   const promise = { ...toyPromise(), waivers };
   const flaws = { dials: { replication: 'late' } } as const;
   expect((await searchInMemory(flaws, { seed: 1, runs: 3 })).findings).toHaveLength(1);
-  expect((await searchInMemory(flaws, { seed: 1, runs: 3, promise })).findings).toEqual([]);
+  const { findings, runs } = await searchInMemory(flaws, { seed: 1, runs: 3, promise });
+  expect([findings, runs[0]?.waived]).toEqual([[], ['lost-writes']]);
 });
 
 test('a violation at the end of the budget is a finding, and says that it is not confirmed', async () => {

@@ -13,6 +13,8 @@ export interface Sighting {
   readonly t: number;
   readonly machine: string;
   readonly event: NodeEvent;
+  /** Set for a rename, and for a new role or state of a node that did not just begin to answer. */
+  readonly isChange?: boolean;
 }
 
 /** The log lines, the changes of roles and states, and the renames since a time, in the order of their times. */
@@ -21,6 +23,7 @@ export function sightingsIn(history: History, since: number): readonly Sighting[
     t,
     machine,
     event: { renamed: path.replaceAll(VARYING_NAME, '*') },
+    isChange: true,
   }));
   return [...linesIn(history, since), ...changesIn(history), ...renames]
     .filter(({ t }) => t >= since)
@@ -85,10 +88,10 @@ function* changesIn({ events, header }: History): Generator<Sighting> {
         const { t, role, state, reachable } = poll;
         if (before !== undefined && reachable) {
           if (role !== before.role && (role === 'primary' || role === 'replica' || role === 'none'))
-            yield { t, machine, event: { role } };
+            yield { t, machine, event: { role }, isChange: before.reachable };
           for (const [key, value] of Object.entries(state)) {
             if (value !== before.state[key] && isState(value))
-              yield { t, machine, event: { state: { [key]: value } } };
+              yield { t, machine, event: { state: { [key]: value } }, isChange: before.reachable };
           }
         }
         before = poll;

@@ -205,11 +205,7 @@ async function exploreShard(
   using open = openShard<ShardExploration>({ command: 'explore', shard, job, reports });
   const earlier = open.earlier?.runs.filter(({ verdict }) => verdict !== 'error') ?? [];
   const [runs, tried] = [[...earlier], [...(open.earlier?.tried ?? [])]];
-  const {
-    runs: _,
-    coverage: __,
-    ...report
-  } = await exploration(subject, flags, {
+  const own = await exploration(subject, flags, {
     folder: open.folder,
     isOwn: (index) => isInShard(shard, index),
     done: earlier.map(({ index }) => index),
@@ -219,6 +215,8 @@ async function exploreShard(
       open.save({ moves, runs, tried });
     },
   });
+  if (flags.json !== true) console.log(exploreReport(own));
+  const { runs: _, coverage: __, ...report } = own;
   return open.finish(explorationVerdict({ ...report, runs }), { moves, runs, tried, report });
 }
 

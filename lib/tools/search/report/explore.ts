@@ -40,6 +40,12 @@ export function exploreReport(report: ExplorationReport): string {
       : [
           `${symbols.unknown} in ${plural(missed, 'schedule')}, an event did not come again; nothing else was wrong`,
         ]),
+    ...[
+      ...Map.groupBy(
+        runs.flatMap(({ waived = [] }) => waived),
+        (one) => one,
+      ),
+    ].map(([what, { length }]) => `waived: ${what}, in ${plural(length, 'schedule')}`),
     ...inconclusive.map(
       ({ verdict, scenario, because }) => `${symbols[verdict]} ${scenario}: ${because}`,
     ),
@@ -51,8 +57,10 @@ export function exploreReport(report: ExplorationReport): string {
 }
 
 /** The line that is printed when a run ends. */
-export const exploredLine = ({ index, verdict, title, because }: Explored): string =>
-  `schedule ${index + 1}: ${symbols[verdict]} ${verdict}: ${title}${verdict === 'pass' ? '' : `: ${because}`}`;
+export function exploredLine({ index, verdict, title, because, waived }: Explored): string {
+  const remark = waived === undefined ? '' : ` (waived: ${waived.join(', ')})`;
+  return `schedule ${index + 1}: ${symbols[verdict]} ${verdict}${remark}: ${title}${verdict === 'pass' ? '' : `: ${because}`}`;
+}
 
 /** `failed in 3 of 4 runs`, and what follows from that. */
 export const rateOf = ({ failed, runs, status }: Finding): string =>

@@ -1,4 +1,6 @@
+import { existsSync, readFileSync } from 'node:fs';
 import { basename, join, relative } from 'node:path';
+import { shellQuote } from '../../../core/text/shell-quote.ts';
 import { exitCodes, type VerdictKind, worst } from '../../../judge/verdict/verdict.ts';
 import type { SurvivalPromise } from '../../../model/product/survival-promise.ts';
 import { code, section } from '../../../report/document/document.ts';
@@ -38,7 +40,7 @@ export const combineExplorations: Combine<ShardExploration> = (shards, options) 
   const { folder, conclude } = options;
   const parts = shards.flatMap(({ results, verdict, folder: from }) => {
     linkRuns(runFoldersIn(join(from, 'runs')), join(folder, 'runs'));
-    return results === undefined ? [] : [{ ...results, verdict }];
+    return results === undefined ? [] : [{ ...results, verdict, from }];
   });
   const kinds = parts.flatMap(({ verdict, report }) => (report && verdict) ?? []);
   // A violation in one shard is reported, whatever happened on the other hosts.
@@ -54,9 +56,11 @@ export const combineExplorations: Combine<ShardExploration> = (shards, options) 
   const report: ExplorationReport = {
     ...deciding.report,
     runs,
-    findings: grouped(parts.flatMap(({ report }) => report?.findings ?? [])).map((one) =>
-      movedTo(folder, one),
-    ),
+    findings: grouped(
+      parts.flatMap(({ report, from }) =>
+        (report?.findings ?? []).map((one) => inShard(from, one)),
+      ),
+    ).map((one, at) => copiedTo(folder, one, at)),
     moments: { seen: momentsOf('seen'), hit: momentsOf('hit') },
     folder: relative(process.cwd(), folder),
     coverage: coverageOf(
@@ -89,7 +93,7 @@ export const combineExplorations: Combine<ShardExploration> = (shards, options) 
 };
 
 /** The paths of a run were those of its host. Its own folder has a copy of its scenario. */
-function movedTo<Run extends Explored | Finding>(folder: string, run: Run): Run {
+function movedTo(folder: string, run: Explored): Explored {
   if (run.folder === undefined) return run;
   const moved = relative(process.cwd(), join(folder, 'runs', basename(run.folder)));
   return {
@@ -97,5 +101,28 @@ function movedTo<Run extends Explored | Finding>(folder: string, run: Run): Run 
     folder: moved,
     file: join(moved, 'scenario.yaml'),
     replay: `blackstart replay ${moved}`,
+  };
+}
+
+const inShard = (shardFolder: string, finding: Finding): Finding => ({
+  ...finding,
+  file: finding.file && join(shardFolder, basename(finding.file)),
+});
+
+/** A finding's file names the project by a relative path, so it must lie as deep as it did on its host. */
+function copiedTo(folder: string, finding: Finding, at: number): Finding {
+  const shown = relative(process.cwd(), folder);
+  const moved = {
+    ...finding,
+    folder: finding.folder && join(shown, 'runs', basename(finding.folder)),
+  };
+  if (finding.file === undefined || !existsSync(finding.file))
+    return { ...moved, file: undefined, replay: undefined };
+  const file = join(shown, `finding-${at + 1}.yaml`);
+  writeResultFile(file, readFileSync(finding.file, 'utf8'));
+  return {
+    ...moved,
+    file,
+    replay: finding.replay?.replace(/(?<=^blackstart run )(?:'[^']*'|\S+)/, () => shellQuote(file)),
   };
 }
