@@ -77,7 +77,8 @@ const ours = new Set(products);
 /** Whether reports would apply what they know about a built-in product to a user's system of this name. */
 export function isBuiltIn(system: string): boolean {
   return [...ours].some(
-    ({ name, topology: _, ...knowledge }) => name === system && Object.keys(knowledge).length > 0,
+    ({ name, topology: _, promise: __, ...knowledge }) =>
+      name === system && Object.keys(knowledge).length > 0,
   );
 }
 

@@ -7,7 +7,7 @@ import {
 } from '../../model/scenario/scenario.ts';
 import { failureOf } from '../../report/facts/failure.ts';
 import { logExplanation } from '../../report/logs/explain.ts';
-import { likelyCauseLines } from '../../report/logs/likely-cause.ts';
+import { likelyCauseOf } from '../../report/run/likely-cause.ts';
 import { fewestFaults } from './fewest-faults.ts';
 import { injectedIn } from './injected.ts';
 import { describeFault } from './moves.ts';
@@ -17,7 +17,7 @@ import { reproduces, type Violation } from './violation.ts';
 /** The violations of a search that have one cause, with the smallest scenario that shows it. */
 export interface Finding extends Violation {
   readonly cause: Cause;
-  /** The log lines that most likely explain it. */
+  /** The log lines, settings and other facts that most likely explain it. */
   readonly likelyCause: readonly string[];
   /** The faults of its scenario, in words. */
   readonly faults: readonly string[];
@@ -82,6 +82,8 @@ export interface Reduced {
   readonly kept: readonly KeptFault[];
   /** A run that failed with these faults. */
   readonly trial: Trial;
+  /** How many runs with these faults it took until one failed. */
+  readonly runs: number;
   readonly cause: Cause;
 }
 
@@ -91,7 +93,7 @@ export async function reduced(
   violation: Violation,
   runAgain: RunAgain,
 ): Promise<Reduced> {
-  let trial = first;
+  let [trial, runs] = [first, 1];
   const tries = new Map<string, number>();
   const shows = async (faults: readonly KeptFault[], what: string): Promise<boolean> => {
     // A narrow moment is not hit every time, so the likeliest episode gets a second run.
@@ -107,7 +109,7 @@ export async function reduced(
         what,
       );
       if (again === undefined || !reproduces(again.report, violation)) continue;
-      trial = again;
+      [trial, runs] = [again, count + 1];
       return true;
     }
     return false;
@@ -121,7 +123,7 @@ export async function reduced(
     ({ injection: { when } }, at) =>
       `${at === 0 ? 'first' : Object.keys(when).join()} ${(hit[at]?.machines.length ?? 0) > 1 ? 'several' : 'one'}`,
   );
-  return { kept, trial, cause: { ...causeOf(trial), trigger: trigger.join(', ') } };
+  return { kept, trial, runs, cause: { ...causeOf(trial), trigger: trigger.join(', ') } };
 }
 
 const CONFIRMING = { failures: 3, mostRuns: 6 };
@@ -129,11 +131,11 @@ const CONFIRMING = { failures: 3, mostRuns: 6 };
 /** Repeats the scenario of a violation until it has shown three times, in at most six runs. */
 export async function confirmed(
   scenario: Scenario,
-  { trial, cause }: Reduced,
+  { trial, cause, runs: before }: Reduced,
   violation: Violation,
   runAgain: RunAgain,
 ): Promise<Omit<Finding, 'schedules'>> {
-  let [failed, runs] = [1, 1];
+  let [failed, runs] = [1, before];
   let status: Finding['status'] = 'rare';
   while (status === 'rare' && runs < CONFIRMING.mostRuns) {
     const again = await runAgain(scenario, `to confirm it (so far ${failed} of ${runs} runs)`);
@@ -149,7 +151,9 @@ export async function confirmed(
     measures: violation.measures,
     because: report.verdict.because,
     cause,
-    likelyCause: likelyCauseLines(report),
+    likelyCause: likelyCauseOf(report)
+      .filter(({ label, rank }) => rank <= 2 && label !== 'state' && label !== 'none')
+      .map(({ label, text }) => `${label}: ${text}`),
     faults: scenario.schedule.map(describeFault),
     failed,
     runs,

@@ -116,6 +116,16 @@ test('a violation that does not show again has that rate', async () => {
   expect(findings).toMatchObject([{ status: 'rare', failed: 1, runs: 6 }]);
 });
 
+test('the rate counts the run that passed while its scenario was shrunk', async () => {
+  let count = 0;
+  const run = inTurn((scenario, seed) => {
+    count += 1;
+    return reportInMemory(scenario, seed, count === 2 ? {} : { dials: { replication: 'late' } });
+  });
+  const { findings } = await searchInMemory({}, { seed: 1, runs: 1, run });
+  expect(findings).toMatchObject([{ status: 'confirmed', failed: 3, runs: 4 }]);
+});
+
 test('work shards run different schedules, and try different moments first', async () => {
   const shard = (rest: number) =>
     searchInMemory({ defect: 'none' }, { seed: 5, runs: 5, isOwn: (index) => index % 2 === rest });

@@ -82,7 +82,7 @@ function findingLines(finding: Finding, at: number): readonly string[] {
     '',
     `${symbols.fail} finding ${at + 1}: ${because}`,
     ...labelled('faults', faults),
-    ...labelled('log', likelyCause),
+    ...labelled('cause', likelyCause),
     ...labelled('rate', [
       `${rateOf(finding)} (found by ${nounFor(schedules.length, 'schedule')} ${schedules.map((index) => index + 1).join(', ')})`,
     ]),
