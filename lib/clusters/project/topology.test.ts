@@ -3,7 +3,7 @@ import { compose } from '../../index.ts';
 import { isBuiltIn } from '../built-in/index.ts';
 
 const RESERVED =
-  'compose project ceph control-plane edge galera keystone ledger memcached messaging pacemaker rabbitmq redis';
+  'compose project ceph control-plane edge galera keystone memcached messaging pacemaker rabbitmq redis';
 
 test.for(RESERVED.split(' '))('no system of a project can take the built-in name %s', (name) => {
   expect(() =>
@@ -11,7 +11,7 @@ test.for(RESERVED.split(' '))('no system of a project can take the built-in name
   ).toThrow(`found '${name}', which is a built-in system`);
 });
 
-test.for(['mariadb', 'mongodb', 'mysql', 'neutron', 'prometheus', 'swift', 'twemproxy'])(
+test.for(['ledger', 'mariadb', 'mongodb', 'mysql', 'neutron', 'prometheus', 'swift', 'twemproxy'])(
   'a system of a project may be called %s, for which Blackstart predicts nothing',
   (name) => expect(isBuiltIn(name)).toBe(false),
 );
