@@ -30,7 +30,11 @@ export async function fewestFaults(
     );
   const suspect = failed && suspectIn(failed);
   const first = episodes.find((own) => own.some(({ was }) => was === suspect));
-  const isEnough = first !== undefined && episodes.length > 1 && (await showsWith(first));
+  // A narrow moment is not hit every time, so the likeliest episode gets a second run.
+  const isEnough =
+    first !== undefined &&
+    episodes.length > 1 &&
+    ((await showsWith(first)) || (await showsWith(first)));
   const needed = isEnough ? [first] : await ddmin(episodes, (part) => showsWith(part.flat()));
   return withoutOrphans(await ddmin(needed.flat(), showsWith), injected);
 }

@@ -87,6 +87,8 @@ export interface Reduced {
   readonly cause: Cause;
 }
 
+const MOST_TRIES = 2;
+
 /** Drops the faults that a violation does not need. */
 export async function reduced(
   first: Trial,
@@ -96,23 +98,14 @@ export async function reduced(
   let [trial, runs] = [first, 1];
   const tries = new Map<string, number>();
   const shows = async (faults: readonly KeptFault[], what: string): Promise<boolean> => {
-    // A narrow moment is not hit every time, so the likeliest episode gets a second run.
-    const most = tries.size === 0 ? 2 : 1;
-    const before = tries.get(what);
-    tries.set(what, most);
-    for (let count = before ?? 0; count < most; count += 1) {
-      const again = await runAgain(
-        {
-          ...withSchedule(first.scenario, faults),
-          title: faults.map(({ injection }) => describeFault(injection)).join('; '),
-        },
-        what,
-      );
-      if (again === undefined || !reproduces(again.report, violation)) continue;
-      [trial, runs] = [again, count + 1];
-      return true;
-    }
-    return false;
+    const count = (tries.get(what) ?? 0) + 1;
+    if (count > MOST_TRIES) return false;
+    tries.set(what, count);
+    const title = faults.map(({ injection }) => describeFault(injection)).join('; ');
+    const again = await runAgain({ ...withSchedule(first.scenario, faults), title }, what);
+    if (again === undefined || !reproduces(again.report, violation)) return false;
+    [trial, runs] = [again, count];
+    return true;
   };
   const isInjected = injectedIn(first.report.history).length > 0;
   const kept = isInjected
