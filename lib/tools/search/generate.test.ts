@@ -118,6 +118,10 @@ test.each([
     'became leader at term',
   ],
   ['login with password *** was accepted', 'login with password.*was accepted'],
+  [
+    '[ERROR] the lock file exists and seems to contain the id of a live process',
+    'the lock file exists and seems to contain the id',
+  ],
   ['10.0.0.2 1772359201', undefined],
 ])('the pattern for "%s" has only what stays the same', (line, pattern) => {
   expect(patternOf(line, new Set(['cache', 'main']))).toBe(pattern);

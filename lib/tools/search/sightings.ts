@@ -60,6 +60,7 @@ export function patternOf(line: string, machines: ReadonlySet<string>): string |
   let from: number | undefined;
   let words = 0;
   for (const { 0: word, index } of message.matchAll(/[\p{L}\d_+*-]+/gu)) {
+    if (words === MOST_WORDS) break;
     // A word with stars is a masked secret.
     if (/[\d*]/.test(word) || machines.has(word)) from = undefined;
     else if (/\p{L}/u.test(word)) {
@@ -67,7 +68,7 @@ export function patternOf(line: string, machines: ReadonlySet<string>): string |
       // `bare` may have removed a field between two words.
       if (from !== undefined && line.includes(message.slice(from, end))) parts.pop();
       else from = index;
-      if (parts.length === MOST_PARTS || words === MOST_WORDS) break;
+      if (parts.length === MOST_PARTS) break;
       parts.push(message.slice(from, end));
       words += 1;
     }
