@@ -83,6 +83,14 @@ test('stores that flush lose nothing when their disk fails', async () => {
   expect(status, output).toBe(0);
 });
 
+test('a file of a machine can be damaged, and its store serves what is left', async () => {
+  const { events, down } = await run('damaged');
+  const files = events
+    .of('injected')
+    .flatMap(({ proofs }) => proofs.flatMap((one) => one.damaged?.file ?? []));
+  expect([files, down]).toEqual([['/var/lib/store/numbers'], {}]);
+});
+
 test('a wiped machine can get the data of another', async () => {
   const { events, down } = await run('wiped');
   const [one, other] = events.of('final-read').map(({ elements = [] }) => elements.length);
