@@ -37,6 +37,7 @@ export type GapCode =
   | 'rate-not-kept'
   | 'recovered-without-load'
   | 'late-outage'
+  | 'unclear-rejection'
   | 'confined'
   | 'cannot-fence'
   | 'run-limit'
@@ -60,6 +61,12 @@ export const inconclusive = (code: GapCode, because: string, scope?: Scope): Gap
   mayHide: ANY_AMOUNT,
   mayCause: ANY_AMOUNT,
   scope: { measures: 'timing', ...scope },
+});
+
+/** A gap that rules out a pass, and explains no failure. */
+export const unmeasured = (code: GapCode, because: string): Gap => ({
+  ...inconclusive(code, because),
+  mayCause: 0,
 });
 
 /** Whether a gap of a run makes that run inconclusive. */

@@ -1,6 +1,8 @@
 import { describe, expect, test } from 'vitest';
 import { seconds } from '../../core/text/duration.ts';
 import { fileDamage, fileDamageFault } from '../../faults/disk/file-damage.ts';
+import { reboot } from '../../faults/power/reboot.ts';
+import { pause } from '../../faults/process/pause.ts';
 import { rto } from '../../judge/measures/assertions.ts';
 import { measures } from '../../judge/measures/index.ts';
 import { downNodesIn } from '../../judge/verdict/down-nodes.ts';
@@ -100,6 +102,31 @@ describe.each([
     const { verdict, notes } = await run('serves', {}, { ...platform, system });
     expect(verdict.kind).toBe('pass');
     expect(notes).toContain('toy-1/toyd was rejected');
+  });
+
+  test.each([
+    ['after its repair', 'repairs', 20],
+    ['before it has started', 'hangs', 8],
+  ] as const)('a node that stays down after a reboot %s is unknown', async (_, damage, second) => {
+    const schedule = [
+      at(seconds(1), fileDamage({ damage: 'flipped-bits', offFor: seconds(5) }), machine(1)),
+      at(seconds(second), reboot({ offFor: seconds(1) }), machine(1)),
+    ];
+    const dials = { damage, restarts: 'exits' } as const;
+    const { verdict } = await run(damage, {}, { ...platform, schedule, dials });
+    expect([verdict.kind, verdict.gaps.map(({ code }) => code)]).toEqual([
+      'unknown',
+      ['unclear-rejection'],
+    ]);
+    expect(verdict.because).toContain('or because of fault 2 (reboot)');
+  });
+
+  test('a fault on another machine leaves an earlier rejection clear', async () => {
+    const schedule = [
+      at(seconds(1), fileDamage({ damage: 'flipped-bits', offFor: seconds(5) }), machine(1)),
+      at(seconds(20), pause({ lasts: 200 }), machine(3)),
+    ];
+    expect((await run('exits', {}, { ...platform, schedule })).verdict.kind).toBe('pass');
   });
 
   test('a node that stays in its cluster, and cannot be read, is unknown', async () => {

@@ -7,14 +7,8 @@ import type { WorkloadFacts } from '../../../history/format/header.ts';
 import type { EventOf } from '../../../history/history.ts';
 import { isExcepted } from '../../../model/cluster/health-check.ts';
 import { nameOf, rejectedNodesIn } from '../down-nodes.ts';
-import { type Gap, inconclusive } from '../gap.ts';
+import { type Gap, inconclusive, unmeasured } from '../gap.ts';
 import { becameRedundantLate } from '../unhealthy.ts';
-
-/** A gap that rules out a pass, and explains no failure. */
-const unmeasured = (code: Gap['code'], because: string): Gap => ({
-  ...inconclusive(code, because),
-  mayCause: 0,
-});
 
 /** A workload may skip the operations of this much time, as while its clients log in. */
 const TOLERATED_MS = 500;

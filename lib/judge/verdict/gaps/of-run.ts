@@ -3,7 +3,8 @@ import type { WorkloadFacts } from '../../../history/format/header.ts';
 import type { EventOf } from '../../../history/history.ts';
 import { entryName, isStep } from '../../../model/scenario/step.ts';
 import { bypassedNodes } from '../bypassed-nodes.ts';
-import { type Gap, inconclusive, type Scope } from '../gap.ts';
+import { nameOf, rejectedNodesIn } from '../down-nodes.ts';
+import { type Gap, inconclusive, type Scope, unmeasured } from '../gap.ts';
 import { type BusyHost, busyHostIn } from '../host-overload.ts';
 import { missedWrites, whyNotFilled, whyNotMissed } from '../stored-data.ts';
 import { recoveryWaitOf } from '../unhealthy.ts';
@@ -43,6 +44,7 @@ const missingEvidence = (history: History): readonly Gap[] => [
     dueTo(busyHostIn(history, recoveryWaitOf(history)), gap),
   ),
   ...lateOutages(history),
+  ...unclearRejections(history),
 ];
 
 const dueTo = (busy: BusyHost | undefined, gap: Gap): Gap =>
@@ -220,6 +222,32 @@ function targetsDown(
   const failed = proofs.filter(({ holds }) => !holds);
   if (failed.length === 0 || failed.some(({ alreadyDown }) => alreadyDown !== true)) return;
   return failed.length === proofs.length ? 'all' : 'some';
+}
+
+/**
+ * A node with a damaged file may stay down, but only because of that file. Another cause is possible
+ * if it went down after another fault, or if a later fault may have met it during its start.
+ */
+function unclearRejections(history: History): Gap[] {
+  const entries = history.events
+    .of('injection')
+    .filter(({ fault, machines }) => machines.length > 0 && fault !== 'wait' && fault !== 'none');
+  return rejectedNodesIn(history).flatMap((node) => {
+    const hits = ({ machines }: EventOf<'injection'>): boolean => machines.includes(node.machine);
+    const other = [
+      ...entries.filter(({ t }) => t <= node.sinceMs).slice(-1),
+      ...entries.filter((one) => one.t > node.sinceMs && hits(one) && !isStep(one.fault)),
+    ].find((one) => one.fault !== 'file-damage' || !hits(one));
+    if (other === undefined) return [];
+    const name = `${entryName(other.fault, other.index, other.step)} (${other.fault})`;
+    return {
+      ...unmeasured(
+        'unclear-rejection',
+        `${nameOf(node)} stays down, either because of its damaged file, which is allowed, or because of ${name}`,
+      ),
+      next: 'Run the scenario without `file-damage`, and test the damage in a scenario in which it is the last fault.',
+    };
+  });
 }
 
 const lateWrites = (history: History): Gap[] =>
