@@ -1,5 +1,6 @@
 import { allAfterSettled } from '../../core/async/all-after-settled.ts';
 import type { Clock } from '../../core/async/clock.ts';
+import type { PollResult } from '../../core/async/eventually.ts';
 import type { Proof } from '../../history/format/fault-events.ts';
 import { type Direction, directionKey } from '../../history/links.ts';
 import type { Machine } from '../../model/cluster/machine.ts';
@@ -114,22 +115,64 @@ export function proofsOfCut(
 
 const HEARD_WITHIN_MS = 10_000;
 
-/** Verifies that every direction that worked before the fault works again. */
-export function proofOfConnectivity(
+/** A fault that silences directions, until its healing is proven. */
+interface Cut {
+  readonly silenced: ReadonlySet<string>;
+  /** The directions that must work when it is healed. */
+  readonly owed: Set<string>;
+  isHealing: boolean;
+}
+
+/** By the clients' observer, of which each cluster has one. */
+const cutsOfClusters = new WeakMap<object, Set<Cut>>();
+
+export interface WatchedCut {
+  /** Runs a probe. `before` lacks the further directions that other faults may have silenced meanwhile. */
+  probe<T>(run: () => Promise<T>): Promise<{ readonly before: Connectivity; readonly now: T }>;
+  /** Verifies that every direction that worked before the fault works again. */
+  proveHealed(): Promise<Proof>;
+}
+
+/**
+ * Call this before a fault silences these directions. Faults may overlap, so no proof may ask for a direction that
+ * another fault has silenced. That fault proves it when it is healed.
+ */
+export function watchCut(
+  directions: readonly Direction[],
   before: Connectivity,
-  observers: readonly NetworkObserver[],
-  clock: Clock,
-): Promise<Proof> {
-  return awaitProof({
-    statement: 'every direction carries datagrams as before',
-    observedFrom: 'the receiving ends',
-    clock,
-    withinMs: HEARD_WITHIN_MS,
-    poll: async () => {
-      const now = await probeConnectivity(observers, clock);
-      const silent = [...before].filter((direction) => !now.has(direction));
-      if (silent.length > 0) return { state: `silent: ${silent.join(', ')}` };
-      return { done: { observed: `${before.size} directions`, holds: before.size > 0 } };
+  { observers, clock }: { readonly observers: readonly NetworkObserver[]; readonly clock: Clock },
+): WatchedCut {
+  const silenced = new Set(directions.map(directionKey));
+  const own: Cut = { silenced, owed: new Set(before), isHealing: false };
+  const all = cutsOfClusters.getOrInsert(observers.at(-1) ?? observers, new Set()).add(own);
+  const poll = async (): Promise<PollResult<Pick<Proof, 'observed' | 'holds'>>> => {
+    const now = await probeConnectivity(observers, clock);
+    for (const other of all.values().filter(({ isHealing }) => !isHealing)) {
+      for (const direction of own.owed.intersection(other.silenced)) {
+        own.owed.delete(direction);
+        other.owed.add(direction);
+      }
+    }
+    const silent = [...own.owed.difference(now)];
+    if (silent.length > 0) return { state: `silent: ${silent.join(', ')}` };
+    return { done: { observed: `${own.owed.size} directions`, holds: before.size > 0 } };
+  };
+  return {
+    probe: async (run) => {
+      const earlier = [...all];
+      const now = await run();
+      const ofOthers = new Set([...earlier, ...all].flatMap((one) => [...one.silenced]));
+      return { now, before: new Set(before).difference(ofOthers.difference(silenced)) };
     },
-  });
+    proveHealed: () => {
+      own.isHealing = true;
+      return awaitProof({
+        statement: 'every direction carries datagrams as before',
+        observedFrom: 'the receiving ends',
+        clock,
+        withinMs: HEARD_WITHIN_MS,
+        poll,
+      }).finally(() => all.delete(own));
+    },
+  };
 }

@@ -8,10 +8,10 @@ import {
   type Connectivity,
   linksAmong,
   probeConnectivity,
-  proofOfConnectivity,
   proofsOfCut,
   TRAVEL_MS,
   tokenOf,
+  watchCut,
 } from './connectivity.ts';
 
 type Link = readonly [from: NetworkObserver, to: NetworkObserver];
@@ -25,15 +25,16 @@ export async function prepareProofsOfCut(
   const keys = new Set(cut.map(directionKey));
   const links = linksAmong(observers).filter((link) => keys.has(keyOf(link)));
   const before = known ?? (await probeLinks(observers, clock, links));
+  const watched = watchCut(cut, before.own, { observers, clock });
   return {
     prove: async () => {
-      const now = await probeLinks(observers, clock, links);
+      const { now, before: own } = await watched.probe(() => probeLinks(observers, clock, links));
       return [
-        ...proofsOfCut(cut, before.own, now.own),
+        ...proofsOfCut(cut, own, now.own),
         ...proofsOfSecondAddresses(keys.intersection(before.second), now.second),
       ];
     },
-    proveHealed: async () => [await proofOfConnectivity(before.own, observers, clock)],
+    proveHealed: async () => [await watched.proveHealed()],
   };
 }
 

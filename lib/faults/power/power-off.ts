@@ -9,8 +9,8 @@ import {
   directionsOf,
   observersOf,
   probeConnectivity,
-  proofOfConnectivity,
   proofsOfCut,
+  watchCut,
 } from '../network/connectivity.ts';
 import { proofOfEnd } from '../process/exits.ts';
 import { proofsOfHavingRun, statesOf } from '../proofs.ts';
@@ -22,21 +22,24 @@ import { type AtBoot, proofsOfBoot } from './boot.ts';
  * that their processes are gone.
  */
 export async function powerOffWithProofs(
-  { clock, machines, others, clients, expectedServices, links }: FaultContext,
+  { clock, machines, others, clients, expectedServices, links, followsEvent }: FaultContext,
   off: () => Promise<Instant>,
   atBoot: AtBoot = 'started',
 ): Promise<ActiveFault> {
   const services = machines.flatMap((machine) => machine.services);
   const observers = observersOf([...machines, ...others], clients);
   const all = await statesOf(services);
-  // A service that a step has stopped need not have run.
+  // A service that a step has stopped need not have run. Nor need one whose shutdown may have been the event.
   const states = new Map(
     [...all].filter(
-      ([service, { running, finished }]) => running || (expectedServices.has(service) && !finished),
+      ([service, { running, finished }]) =>
+        running || (expectedServices.has(service) && !finished && !followsEvent),
     ),
   );
   if (atBoot === 'stopped') for (const service of services) expectedServices.delete(service);
-  const before = links?.own ?? (await probeConnectivity(observers, clock));
+  const probe = (): Promise<Connectivity> => probeConnectivity(observers, clock);
+  const open = links?.own ?? (await probe());
+  const watched = watchCut(directionsOf(machines, observers), open, { observers, clock });
   const instant = await off();
   const proveEnds = (): Promise<readonly Proof[]> =>
     allAfterSettled(
@@ -44,7 +47,8 @@ export async function powerOffWithProofs(
         proofOfEnd(service, 'is gone', (code) => code !== undefined),
       ),
     );
-  const proveSilence = (now: Connectivity): readonly Proof[] => {
+  const proveSilence = async (): Promise<readonly Proof[]> => {
+    const { before, now } = await watched.probe(probe);
     const heard = new Set([...before, ...now]);
     const cut = machines.flatMap((machine) => leftToCut(directionsOf([machine], observers), heard));
     return proofsOfCut(cut, before, now);
@@ -54,12 +58,9 @@ export async function powerOffWithProofs(
     prove: async () => [
       ...proofsOfHavingRun(states),
       ...(await proveEnds()),
-      ...proveSilence(await probeConnectivity(observers, clock)),
+      ...(await proveSilence()),
     ],
-    proveHealed: async () => [
-      await proofOfConnectivity(before, observers, clock),
-      ...(await proofsOfBoot(states, atBoot)),
-    ],
+    proveHealed: async () => [await watched.proveHealed(), ...(await proofsOfBoot(states, atBoot))],
   };
 }
 

@@ -50,6 +50,13 @@ test('with previous, a fault hits the reaction to the entry above it', async () 
   expect([machines, afterFirstMs]).toEqual([['toy-2'], 200]);
 });
 
+test('a power cut at an event is proven, although the fault before it has ended the process', async () => {
+  const event = { log: '^lost' };
+  const schedule = [first, withPrevious(powerCycle({ offFor: 1_000 }), machine(1), { event })];
+  const { verdict } = await second(event, eventNode(), { schedule });
+  expect(verdict).toMatchObject({ kind: 'pass', gaps: [] });
+});
+
 test('after previous, a fault hits the first line of a restart, and both faults are proven', async () => {
   const event = { log: '.', on: machine(1) };
   const schedule = [
