@@ -2,6 +2,7 @@ import { expect, test } from 'vitest';
 import { otherCausesIn } from '../../verdict/gaps/other-causes.ts';
 import { judge } from '../../verdict/judge.ts';
 import { amountOf } from '../../verdict/measure.ts';
+import { literalHistory } from '../testing/literal-history.ts';
 import { type Script, scriptedHistory } from '../testing/scripted-cluster.ts';
 import { rpo } from './rpo.ts';
 
@@ -100,4 +101,18 @@ test('under an AppArmor profile of the host, a failure is unknown and a pass sta
       gap: { code: 'confined', because: expect.stringMatching(/\/usr\/sbin\/mysqld .*a\/mysql/) },
     },
   });
+});
+
+test('a stop that takes a minute is no cause of a loss before it', () => {
+  const history = scriptedHistory({
+    entries: [entry('power-cycle', 9, 10), entry('stop', 50, 111)],
+    outages: [span(9, 12)],
+    losses: [span(8, 9)],
+    endMs: 120_000,
+  });
+  const events = [...history.events].map((one) =>
+    one.type === 'injected' && one.index === 1 ? { ...one, uncertaintyMs: 60_000 } : one,
+  );
+  const findings = rpo.of(literalHistory(events));
+  expect(findings.map((one) => amountOf(one) > 0)).toEqual([true, false]);
 });

@@ -1,4 +1,4 @@
-import { memoizePerHistory } from '../../../history/events.ts';
+import { type History, memoizePerHistory } from '../../../history/events.ts';
 import type { EventOf } from '../../../history/history.ts';
 import { isStep } from '../../../model/scenario/step.ts';
 
@@ -79,9 +79,9 @@ export const injectedFaults = memoizePerHistory(({ events, header }): readonly I
       events.of('steadiness').findLast(({ t, steady }) => steady && t <= event.t)?.t ??
       Number.NEGATIVE_INFINITY,
     uncertaintyMs: event.uncertaintyMs,
-    from: earliest(event),
+    from: earliest(event, events),
     previousAt: injected[order - 1]?.event.t ?? Number.NEGATIVE_INFINITY,
-    nextFrom: earliest(nextAfter(event, order)),
+    nextFrom: earliest(nextAfter(event, order), events),
     evidence: position,
   }));
 });
@@ -98,10 +98,12 @@ function kindOf(fault: string): InjectedFault['kind'] {
 /** Whether an entry of the schedule is meant to do damage, unlike a step or a control period. */
 export const isFault = ({ kind }: InjectedFault): boolean => kind === 'fault';
 
-function earliest(injected: EventOf<'injected'> | undefined): number {
+/** A slow stop or shutdown has a large uncertainty, which must not reach back to the time before it was due. */
+function earliest(injected: EventOf<'injected'> | undefined, events: History['events']): number {
   if (injected === undefined) return Number.POSITIVE_INFINITY;
-  const { t, uncertaintyMs, orderedAt = t } = injected;
-  return Math.min(t - uncertaintyMs, orderedAt);
+  const { t, uncertaintyMs, orderedAt = t, index, step } = injected;
+  const due = events.of('injection').find((one) => one.index === index && one.step === step);
+  return Math.min(orderedAt, Math.max(t - uncertaintyMs, due?.t ?? Number.NEGATIVE_INFINITY));
 }
 
 /** The subject of a finding about a fault. */
