@@ -201,8 +201,11 @@ function find(system: string, overlaps: readonly Overlap[], resolution: number):
     subject: { system },
     value: Math.round(value * 1_000) / 1_000,
     resolution,
-    evidence: overlaps.flatMap(({ periods }) =>
-      periods.flatMap(({ from, until }) => [from.position, until.position]),
+    // Reports take the first evidence for the beginning. The older primary may have begun at any earlier fault.
+    evidence: overlaps.flatMap((overlap) =>
+      overlap.periods
+        .flatMap(({ from, until }) => [from, until])
+        .flatMap(({ t, position }) => (t >= overlap.from ? position : [])),
     ),
     note:
       first === undefined
