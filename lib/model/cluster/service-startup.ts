@@ -5,7 +5,7 @@ import { NO_WATCHDOG, WATCHDOG_GAP } from './fencing/cluster-manager.ts';
 import type { Service, ServiceState } from './service.ts';
 
 /** Words that products log when they exit with an error. */
-const ERROR_LINE =
+export const ERROR_LINE =
   /\b(error|fatal|alert|emerg|panic|abort\w*|invalid|unknown|unrecognized|unexpected|fail\w*|bad)\b/i;
 
 const WARNING = /(# |\[)warn(ing)?\b/i;

@@ -70,8 +70,10 @@ function roleOf({ machines }: EventOf<'injection'>, before: Before): string | un
   const [machine, ...others] = machines;
   if (machine === undefined || others.length > 0) return undefined;
   const own = until('observation', before).filter((seen) => seen.machine === machine);
-  const [role, ...further] = new Map(own.map((seen) => [seen.system, seen.role])).values();
-  return further.length === 0 ? role : undefined;
+  const [last, ...further] = new Map(own.map((seen) => [seen.system, seen])).values();
+  // `none` is reported as down, and a cache server never has a role.
+  const hasNoRole = last?.reachable === true && last.role === 'none';
+  return further.length === 0 && !hasNoRole ? last?.role : undefined;
 }
 
 /** One move, and how often it was tried in which state. */
