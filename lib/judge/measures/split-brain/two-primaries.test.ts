@@ -118,8 +118,9 @@ test('a machine that acknowledges writes counts as primary until the last of the
     asPrimary(400, 'b', ['b', 'c']),
   );
   expect(found).toMatchObject([{ value: 150 }]);
-  // The election of a, before the overlap, is not among it.
-  expect(found[0]?.evidence).toHaveLength(3);
+  expect(found[0]?.evidence).toHaveLength(4);
+  // The election of a, before the overlap, is the first event.
+  expect(found[0]?.evidence).not.toContain(0);
 });
 
 test('a write acknowledged after the machine reported another role is no evidence', () => {

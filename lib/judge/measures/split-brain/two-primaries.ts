@@ -39,7 +39,7 @@ export const twoPrimaries: Measure = {
           ({ t, indirect, role }) => indirect && role === UNKNOWN && t > steadyAt,
         );
         if (isUnseen && overlaps.length === 0) return rolesUnknown(system, facts);
-        const found = find(system, overlaps, history.header.observeEveryMs);
+        const found = find(system, overlaps, facts);
         const notApplicable = whyNotApplicable(system, facts);
         const harmless = whyHarmless(overlaps, facts);
         return { ...found, ...(notApplicable && { notApplicable }), ...(harmless && { harmless }) };
@@ -191,7 +191,23 @@ function overlapsIn({ seen, byMachine, writes }: SystemFacts): readonly Overlap[
     .sort((one, other) => one.from - other.from);
 }
 
-function find(system: string, overlaps: readonly Overlap[], resolution: number): Finding {
+/**
+ * The first and the last evidence of each primary, from the overlap on. Reports take the earliest
+ * for its beginning, and the older primary may have been elected at any earlier fault.
+ */
+const evidenceOf = (overlap: Overlap, byMachine: SystemFacts['byMachine']): readonly number[] =>
+  overlap.periods.flatMap(({ machine, from, until }) => {
+    const polls = upTo(byMachine.get(machine) ?? [], until.t);
+    const first = from.t < overlap.from ? polls.at(upTo(polls, overlap.from).length) : from;
+    return [(first ?? until).position, until.position];
+  });
+
+function find(
+  system: string,
+  overlaps: readonly Overlap[],
+  { byMachine, history }: SystemFacts,
+): Finding {
+  const resolution = history.header.observeEveryMs;
   const resources = [...new Set(overlaps.flatMap(({ resource }) => resource ?? []))];
   const twice = resources.length === 0 ? '' : `; active on two machines: ${resources.join(', ')}`;
   const value = overlaps.length > 0 ? Math.max(resolution, coveredMs(overlaps)) : 0;
@@ -201,12 +217,7 @@ function find(system: string, overlaps: readonly Overlap[], resolution: number):
     subject: { system },
     value: Math.round(value * 1_000) / 1_000,
     resolution,
-    // Reports take the first evidence for the beginning. The older primary may have begun at any earlier fault.
-    evidence: overlaps.flatMap((overlap) =>
-      overlap.periods
-        .flatMap(({ from, until }) => [from, until])
-        .flatMap(({ t, position }) => (t >= overlap.from ? position : [])),
-    ),
+    evidence: overlaps.flatMap((overlap) => evidenceOf(overlap, byMachine)),
     note:
       first === undefined
         ? ''
