@@ -29,3 +29,15 @@ test('servers behind one port of a proxy are one system, even if they have not j
     { nodes: [other], entries: [] },
   ]);
 });
+
+test('the port for the administration of a standby proxy is no node', () => {
+  const [one, two] = [listener('one'), listener('two')];
+  const atVirtualIp = (id: string) => ({ ...listener(id), address: 'vip', virtualIp: 'vip' });
+  const [active, standby] = [atVirtualIp('lb1'), atVirtualIp('lb2')];
+  const admins = ['lb1', 'lb2'].map((id) => ({ ...listener(id), port: 6032 }));
+  const groups = groupsOf(
+    { listeners: [one, two, active, standby, ...admins], links: [], containers: [], reachable: [] },
+    { routes: new Map([[active, [one, two]]]), logins: new Map() },
+  );
+  expect(groups).toMatchObject([{ nodes: [one, two], entries: [active] }]);
+});

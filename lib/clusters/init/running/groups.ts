@@ -24,9 +24,17 @@ export function groupsOf(
 ): readonly Group[] {
   const proxies = [...routes.keys()];
   const taken = new Set<string>();
+  // No request passes a standby proxy, which only listens at the virtual IP of the active one.
+  const standbys = listeners.filter(({ address, virtualIp, port }) =>
+    proxies.some(
+      (one) => address === virtualIp && one.virtualIp === virtualIp && one.port === port,
+    ),
+  );
   // A proxy's other ports are for its statistics and its administration.
   const isServer = ({ id, address, virtualIp }: Listener) =>
-    address !== virtualIp && !taken.has(id) && proxies.every((one) => one.id !== id);
+    address !== virtualIp &&
+    !taken.has(id) &&
+    [...proxies, ...standbys].every((one) => one.id !== id);
   const serversOf = (spoken: string, usual: readonly number[] = []): readonly Listener[] => {
     const behind = [...routes.values()].flat();
     const ranked = rankedBy(
