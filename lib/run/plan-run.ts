@@ -1,4 +1,5 @@
 import type { Configs } from '../clusters/config-files/with-config.ts';
+import { missingImages } from '../clusters/project/input-record.ts';
 import { settingsWithUsersFiles } from '../configuration/apply/replaced-options.ts';
 import { awaitedTimers } from '../configuration/predict/periodic-timers.ts';
 import {
@@ -18,6 +19,7 @@ import { entryName, isStep } from '../model/scenario/step.ts';
 import type { Environment } from '../platforms/docker/api/endpoint.ts';
 import { diskStoreMedium } from '../platforms/docker/disks/store.ts';
 import { wantsDisks } from '../platforms/docker/docker-platform.ts';
+import { deploymentOf } from '../platforms/index.ts';
 import { headerOf } from '../scenario/header.ts';
 import { capabilitiesFor, checkSchedule } from './phases/chaos/check-schedule.ts';
 import { type PlannedTargets, planFaults } from './phases/chaos/plan-faults.ts';
@@ -123,8 +125,12 @@ export async function planRun(
   const planned = planFaults(scenario, seed);
   const jitters = planned.map(({ jitterMs }) => jitterMs);
   const refused = refusalOf(scenario);
-  // Only a warning, because the run may be on another host.
-  const tooLarge = lackOfSpace(scenario, reports);
+  // Only warnings, because the run may be on another host.
+  const deployment = deploymentOf(topology);
+  const lacking = [
+    lackOfSpace(scenario, reports),
+    deployment && (await missingImages([deployment.platform.inputs(deployment.plan)])),
+  ];
   const { memoryMiB } = needsWithData(scenario, wantsDisks(needs) ? diskStoreMedium(env) : 'disk');
   return {
     header: {
@@ -146,7 +152,7 @@ export async function planRun(
       ...overlayWarnings(wanted),
       ...unappliedSettings(scenario.topology),
       ...memoryWarnings(scenario, memoryMiB),
-      ...(tooLarge === undefined ? [] : [`${tooLarge.message}. ${tooLarge.hint}`]),
+      ...lacking.flatMap((one) => (one === undefined ? [] : `${one.message}. ${one.hint}`)),
     ],
     memoryMiB,
     historyMiB: historyMiBOf(scenario),

@@ -6,7 +6,8 @@ topology:
     environment: [SITECTL_CONFIG=config]
     command: [sitectl bootstrap, sitectl deploy]
     rollout: sitectl reconfigure "$@"
-    containerImages: ['registry.example.com/sitectl/*']
+    upgrade: sitectl upgrade "$@"
+    containerImages: ['registry.example.com/sitectl/*:1']
     names: { store.example.com: 10.0.2.11 }
     units: [store/docker]
     systems:

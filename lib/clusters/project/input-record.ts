@@ -13,11 +13,11 @@ import { homedir } from 'node:os';
 import { basename, dirname, isAbsolute, join } from 'node:path';
 import { z } from 'zod';
 import { monotonicClock } from '../../core/async/clock.ts';
-import { codeOf } from '../../core/errors/errors.ts';
+import { codeOf, type UsageError } from '../../core/errors/errors.ts';
 import { filesBelow } from '../../core/user-files/digests.ts';
 import { contentsDigest } from '../../core/user-files/mounted-files.ts';
 import { realPlace } from '../../core/user-files/paths.ts';
-import { fullName } from '../../model/cluster/image-name.ts';
+import { fullName, imageMissing } from '../../model/cluster/image-name.ts';
 import type { Inputs } from '../../model/deployment/versions.ts';
 import { connectDocker, ping } from '../../platforms/docker/api/client.ts';
 import { resolveEndpoint } from '../../platforms/docker/api/endpoint.ts';
@@ -208,6 +208,17 @@ async function imagesOf(all: readonly Inputs[]): Promise<Sightings> {
       found.set(fullName(tag), { input, value: imageDigest(info), sinceMs: 0 });
   }
   return found;
+}
+
+/** The error for the patterns of images that match nothing in this host's Docker, if that runs. */
+export async function missingImages(all: readonly Inputs[]): Promise<UsageError | undefined> {
+  const patterns = new Map(all.flatMap(({ imagePatterns = [] }) => [...imagePatterns]));
+  if (patterns.size === 0) return undefined;
+  const docker = connectDocker(resolveEndpoint(process.env));
+  if (!(await ping(docker)).answers) return undefined;
+  const tags = (await docker.listImages()).flatMap(({ RepoTags }) => RepoTags ?? []);
+  const missing = [...patterns].flatMap(([name, isMeant]) => (tags.some(isMeant) ? [] : name));
+  return missing.length === 0 ? undefined : imageMissing(missing.join(', '));
 }
 
 /** An image name that is neither pinned by a digest nor a URL. */

@@ -9,7 +9,7 @@ import type { Service } from '../../model/cluster/service.ts';
 import { type FaultContext, type FaultSpec, fault } from '../../model/scenario/fault.ts';
 import { nameOf } from '../proofs.ts';
 import { joinAll, NEVER_STARTED } from './join.ts';
-import { play, playbookOptions, watchRestarts } from './playbook.ts';
+import { play, playbookOptions, refused, watchRestarts } from './playbook.ts';
 import {
   activeStep,
   failed,
@@ -114,11 +114,6 @@ async function applyToHosts(
     return { ...outcome, ...(host && { added: host.services.map(({ name }) => name) }) };
   });
 }
-
-const refused = (why: string): Outcome => ({
-  ...failed(`the revision cannot be applied in a run: ${why}`),
-  notTried: true,
-});
 
 async function applyToContainers(
   act: ApplyRevision,

@@ -170,12 +170,13 @@ async function runningIn({
 
 /** By host. A failure of the whole playbook is recorded for the first target. */
 function failuresOf(
-  { exitCode, output, failedTasks, hosts }: PlaybookResult,
+  { exitCode, output, failedTasks, hosts, refusal }: PlaybookResult,
   { machines, signal }: FaultContext,
   { withinMs }: PlaybookSettings,
 ): ReadonlyMap<string, Outcome> {
   const whole = (outcome: Outcome) =>
     new Map(machines.slice(0, 1).map(({ name }) => [name, outcome]));
+  if (refusal !== undefined) return whole(refused(refusal));
   if (exitCode === 0) {
     const isEmpty = hosts !== undefined && !machines.some(({ name }) => hosts.includes(name));
     return isEmpty ? whole({ ...failed('no task ran on any target'), notTried: true }) : new Map();
@@ -196,6 +197,11 @@ function failuresOf(
   const late = `the playbook was killed at its time limit of ${formatMs(withinMs)}`;
   return whole({ ...failed(late), timedOut: true });
 }
+
+export const refused = (why: string): Outcome => ({
+  ...failed(`the revision cannot be applied in a run: ${why}`),
+  notTried: true,
+});
 
 function outcomeOfRestarts(units: readonly string[], { restarts }: PlaybookSettings): Outcome {
   if (units.length === 0) return { observed: 'no unit was restarted' };

@@ -1,5 +1,7 @@
 import { availableParallelism } from 'node:os';
 import { join, relative } from 'node:path';
+import { isDeepStrictEqual } from 'node:util';
+import { missingImages } from '../../clusters/project/input-record.ts';
 import { distinct } from '../../core/lists.ts';
 import { shortList } from '../../core/text/wording.ts';
 import type { Difference } from '../../core/user-files/difference.ts';
@@ -19,7 +21,7 @@ import {
 import { comparedWithRecord } from '../diff/project/recorded-inputs.ts';
 import { SHARED } from '../diff/project/shared-inputs.ts';
 import { trackedChanges, unreadFiles } from '../diff/project/tracked-files.ts';
-import { inOrder, NEXT_NOT_JUDGED } from '../diff/summary.ts';
+import { inOrder, NEXT_NOT_JUDGED, notJudged } from '../diff/summary.ts';
 import {
   VerdictWithoutRuns,
   verdictOnDifferences,
@@ -71,6 +73,9 @@ export async function prepareProjectGate(
   const { differences } = all;
   if (!changesRuns && !differences.some(({ status }) => status === 'exercised'))
     return withoutRuns(all);
+  // Otherwise the candidate's provisioning would fail much later, for a reason that is no fault of the change.
+  const missing = await missingImages(compared.inputs.flatMap(Object.values));
+  if (missing !== undefined) throw missing;
   return createGate(options, (folder) =>
     partsOf(project, { changes, differences, files }, { ...options, folder }),
   );
@@ -113,10 +118,10 @@ function partsOf(
   const hasMachines = arms.some((one) => isProvisioned(one.baseline));
   const topologies = distinctArms(arms);
   const { releasedOver, ...machines } = machinesOf(topologies, baseline);
-  const parts = planChangedParts({ arms, topologies, differences, files, accept });
+  const { unusable, ...parts } = planChangedParts({ arms, topologies, differences, files, accept });
   const isReleased = isScreening && parts.changedParts?.isWholeChange === true;
   return {
-    preview: { baseline, candidate, changes, differences },
+    preview: { baseline, candidate, changes, differences: inOrder([...differences, ...unusable]) },
     plan: {
       ...planSampling(
         joined.map((one) => ({
@@ -208,8 +213,13 @@ interface ChangedPartsOptions {
   readonly accept: readonly AcceptPattern[];
 }
 
-/** The parts of the changed files that a run must use. Empty if the platform does not report that. */
-function planChangedParts(options: ChangedPartsOptions): Pick<GatePlan, 'changedParts'> {
+/**
+ * The parts of the changed files that a run must use, if the platform reports that. If no run can use some of them,
+ * only those are returned, because they rule out a pass.
+ */
+function planChangedParts(
+  options: ChangedPartsOptions,
+): Pick<GatePlan, 'changedParts'> & { readonly unusable: readonly Difference[] } {
   const { arms, differences, files, accept } = options;
   // blackstart.yaml is left out: both arms get the same scenarios.
   const change = differences.filter(
@@ -226,9 +236,17 @@ function planChangedParts(options: ChangedPartsOptions): Pick<GatePlan, 'changed
   const isDecidedEarly = !arms.some(({ candidate: { schedule } }) =>
     ['playbook', 'apply', 'join'].includes(schedule[0]?.fault.kind ?? ''),
   );
-  return topologies.length === 0
-    ? {}
-    : { changedParts: { topologies, isWholeChange, isDecidedEarly } };
+  const [first = [], ...others] = topologies.map((one) =>
+    one.files.flatMap(({ parts = [] }) =>
+      parts.flatMap((part) => (part.isUnusable ? part.difference : [])),
+    ),
+  );
+  const unusable = notJudged(first).filter((one) =>
+    others.every((own) => own.some((other) => isDeepStrictEqual(one, other))),
+  );
+  return topologies.length === 0 || unusable.length > 0
+    ? { unusable }
+    : { unusable, changedParts: { topologies, isWholeChange, isDecidedEarly } };
 }
 
 function withAcceptedParts(

@@ -1,4 +1,5 @@
 import { isAbsolute } from 'node:path';
+import { UsageError } from '../../core/errors/errors.ts';
 
 /**
  * The name of an image: its folder under images/, or the last two path segments of a user's folder.
@@ -36,6 +37,14 @@ export function ownImageOf(image: string): string | undefined {
 /** Equal for the spellings of one image, such as `redis` and `docker.io/library/redis:latest`. */
 export const fullName = (image: string): string =>
   `${image.replace(/^(index\.)?docker\.io\//, '').replace(/^library\//, '')}${/:[^/]*$/.test(image) ? '' : ':latest'}`;
+
+export const imageMissing = (pattern: string): UsageError =>
+  new UsageError(
+    `containerImages: expected an image ${pattern} in this host's Docker, found none`,
+    {
+      hint: 'Get it with `docker pull` or `docker load`, or name your own with `docker tag`.',
+    },
+  );
 
 /**
  * Resolves to a text that is equal for equal images. If `pull` is `never`, an image that this host

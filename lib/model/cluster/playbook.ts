@@ -36,6 +36,8 @@ export interface PlaybookResult extends CommandResult {
   readonly hosts: readonly string[] | undefined;
   /** The hosts on which a task reported a change, if that is known. */
   readonly changedHosts?: readonly string[] | undefined;
+  /** Why the run does not show the release of this revision. */
+  readonly refusal?: string | undefined;
   readonly usage?: Usage | undefined;
   /** The files that it or provisioning has read, relative to the project's folder, if that is known. */
   readonly filesRead?: readonly string[] | undefined;

@@ -66,6 +66,8 @@ export interface ChangedPart extends Changed {
    * A task must run, a variable must be evaluated, and the rest of the file only has to be read.
    */
   readonly kind: 'task' | 'variable' | 'rest';
+  /** Set if no run can use it. Its `difference` has the reason. */
+  readonly isUnusable?: true;
   /** For a variable: the place of its name, whichever definition is in effect. */
   readonly name?: Place;
   /**

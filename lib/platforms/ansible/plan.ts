@@ -24,7 +24,11 @@ export interface Provisioner {
   readonly commands: readonly string[];
   /** A shell command that applies the project to machines that are provisioned already. */
   readonly rollout: string | undefined;
+  /** The same for machines that have another version of the controller or of the images. */
+  readonly upgrade: string | undefined;
   readonly inventories: readonly string[];
+  /** The groups or hosts that stay in the inventory. Undefined for all. */
+  readonly groups: readonly string[] | undefined;
   readonly limit: string | undefined;
   /** The hosts that are left out of the inventory. */
   readonly absent?: readonly string[] | undefined;

@@ -16,7 +16,7 @@ export function compareParts(surroundings: Surroundings): readonly ChangedPart[]
   const context = { ...surroundings, pairs };
   return pairs.flatMap(({ old, now }): ChangedPart | [] => {
     const part = now === undefined ? old : now;
-    const { kind, name, file, onlyIncludes = '' } = part;
+    const { kind, name, file, unusable, onlyIncludes = '' } = part;
     const found = old && now ? changeOf(old, now, context) : { change: now ? 'added' : 'removed' };
     // Skip a task that only includes an added or removed file. The tasks of that file are judged themselves.
     if (found === undefined || (surroundings.inOneVersion.has(onlyIncludes) && !(old && now)))
@@ -31,6 +31,7 @@ export function compareParts(surroundings: Surroundings): readonly ChangedPart[]
       ...needs,
       kind: kind === 'variable' || kind === 'rest' ? kind : 'task',
       ...(kind === 'variable' && { name: [`$${name}`] }),
+      ...(unusable !== undefined && { isUnusable: true }),
       before: before.place,
       after: after.place,
       pieces: comparePieces(before, after, surroundings),
@@ -39,7 +40,9 @@ export function compareParts(surroundings: Surroundings): readonly ChangedPart[]
         ...(now?.line && { line: now.line }),
         setting: name,
         change: kind === 'rest' ? change : `${kind} ${change}`,
-        ...(now === undefined && isForgotten(part, surroundings.now) ? FORGOTTEN : UNUSED),
+        ...(now === undefined && isForgotten(part, surroundings.now)
+          ? FORGOTTEN
+          : { ...UNUSED, ...(unusable !== undefined && { reason: unusable }) }),
       },
     };
   });

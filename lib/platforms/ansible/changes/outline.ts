@@ -31,6 +31,8 @@ export interface Part {
   readonly scope?: string;
   /** The base name of a file that it includes, without a condition or any other keyword. */
   readonly onlyIncludes?: string;
+  /** Why no run can use it, if that is known in advance. */
+  readonly unusable?: string;
   /** Whether a variable's value has no template. */
   readonly isLiteral?: boolean;
   readonly pieces?: readonly Piece[];

@@ -87,13 +87,14 @@ export function addContents(
   provisioner: Provisioner,
   { image, ...settings }: { readonly image: Docker.ImageInspectInfo; [key: string]: unknown },
 ): void {
-  const { commands, limit, controller, workingFolder } = provisioner;
+  const { commands, groups, limit, controller, workingFolder } = provisioner;
   const virtualEnv = controller && 'requirements' in controller && controller.virtualEnv;
   addFiles(archive, provisioner, PROJECT);
   addVaultFiles(archive, provisioner, OWN);
   addPrograms(archive, {
     ...settings,
     workingFolder: inProject(workingFolder),
+    groups,
     // Only commands need the limit here. A playbook gets it as an argument.
     limit: commands.length > 0 ? limit : undefined,
     links: [

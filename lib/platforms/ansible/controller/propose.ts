@@ -19,7 +19,9 @@ export const REQUIREMENTS = 'blackstart-requirements.txt';
 export function withOwnAnsible(written: OwnOptions, options: ProjectOptions): OwnOptions {
   const { folders, controller, environment: listed = [] } = options;
   const [folder = '.'] = folders;
-  const commands = [options.command ?? [], options.rollout ?? []].flat().join('\n');
+  const commands = [options.command ?? [], options.rollout ?? [], options.upgrade ?? []]
+    .flat()
+    .join('\n');
   const wrappers = controller?.image ? [] : wrappersOf(commands);
   const text = [commands, ...wrappers.map(codeOf), ...(options.arguments ?? [])].join('\n');
   const environment = [...listed, ...variablesFor(text, listed)];

@@ -52,7 +52,7 @@ const SETTING = `\`controller: { requirements: requirements.txt }\`, or name an 
 /** What to do if an error comes from a difference between the controller and the operator's host. */
 export function controllerRemedy(error: string): string | undefined {
   if (error.includes('is outside the limit)'))
-    return 'A host outside `limit` has no machine. Add it to `limit`, or use an inventory without it.';
+    return 'A host outside `limit` has no machine. Add it to `limit`, or use `groups` instead, which hides the other hosts from Ansible.';
   if (/No (filter|test) named '\w+'|No module named|Could not load "\w+"/.test(error))
     return `If a plugin needs a Python library, list it in ${SETTING}`;
   if (/Conditionals? (result|expressions?|must)\b|ALLOW_BROKEN_CONDITIONALS/i.test(error))

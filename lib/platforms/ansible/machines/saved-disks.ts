@@ -100,7 +100,7 @@ export async function loadSaved(from: string, options: DisksOptions): Promise<vo
     throw new UsageError(
       `expected ${neededMiB} MiB of free memory for the machines' disks, found ${freeMiB} MiB`,
       {
-        hint: 'Set BLACKSTART_DISK_STORE=disk, or select fewer hosts with `limit`.',
+        hint: 'Set BLACKSTART_DISK_STORE=disk, or select fewer hosts with `groups`.',
       },
     );
   await allAfterSettled(

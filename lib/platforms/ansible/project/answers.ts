@@ -85,7 +85,7 @@ function keyOf({ provisioner, wanted, changed }: Question): Buffer {
     (path) => readFileSync(path, 'latin1'),
   );
   const all = [
-    [texts, programFiles(), provisioner.controller, imageId(provisioner)],
+    [texts, programFiles(), provisioner.groups, provisioner.controller, imageId(provisioner)],
     [workingFolder, playbooks, commands, inventories, limit, provisioner.arguments, environment],
     // The links are an input too: a command that does not find an absolute path still gives an answer, but another one.
     [copyDigest(provisioner), commands.length > 0 && linksOf(provisioner), wanted, changed],

@@ -122,6 +122,6 @@ function noAnswer(exitCode: number, output: string): HarnessError {
       ? `it did not end within ${LIMIT_SECONDS} s`
       : withoutSecrets(output.trim().split('\n').at(-1) || `exit code ${exitCode}`).text;
   return new HarnessError('INVENTORY', `Ansible could not read the project: ${why}`, {
-    hint: 'Choose fewer hosts with `limit`, and check that no inventory script or lookup waits for a network.',
+    hint: 'Choose fewer hosts with `groups`, and check that no inventory script or lookup waits for a network.',
   });
 }

@@ -22,7 +22,7 @@ import { WORDING } from './wording.ts';
 export const ansibleInit: PlatformInit = {
   flags: {
     '-i, --inventory <path>': 'an Ansible inventory (default: that of ansible.cfg)',
-    '--set <key=value>': `a setting for a playbook, such as limit=db (${WORDING.page})`,
+    '--set <key=value>': `a setting for a playbook, such as groups=db (${WORDING.page})`,
   },
   owns: (paths, { inventory, set }) =>
     (inventory ?? set) !== undefined ||
@@ -61,7 +61,7 @@ const KEYS = [...Object.keys(ansibleOptions.shape), 'bmcs'].filter(
   (key) => key !== ansibleInit.servicesKey,
 );
 
-const HINT = `${WORDING.page} lists the settings. For example: --set limit=db --set 'arguments=[--skip-tags, sysctl]'`;
+const HINT = `${WORDING.page} lists the settings. For example: --set groups=db --set 'arguments=[--skip-tags, sysctl]'`;
 
 /** The options as blackstart.yaml will have them. */
 export function writtenOptions(paths: readonly string[], flags: OwnOptions): OwnOptions {

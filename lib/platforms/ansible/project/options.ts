@@ -48,17 +48,31 @@ export const ansibleOptions = z.strictObject({
     .describe(
       'A shell command that applies a change to running machines, in the gate and in the step `playbook`. Default: the provisioning runs again.',
     ),
+  upgrade: z
+    .string()
+    .min(1)
+    .exactOptional()
+    .describe(
+      'A shell command that runs instead of `rollout` if a revision has another `controller` or other `containerImages`. Default: the `playbooks` run again, if there is no `rollout`.',
+    ),
   ...controllerOptions,
   inventory: z
     .array(fileOrFolder)
     .readonly()
     .exactOptional()
     .describe('The inventories, as with -i. Default: those in ansible.cfg.'),
+  groups: texts
+    .exactOptional()
+    .describe(
+      'The groups or hosts of the inventory to test. Ansible sees no other host. Default: all hosts.',
+    ),
   limit: z
     .string()
     .min(1)
     .exactOptional()
-    .describe('The hosts that become machines, as with --limit. Default: all hosts.'),
+    .describe(
+      'The hosts that become machines, as with --limit. Templates still see the other hosts. Default: all hosts.',
+    ),
   arguments: texts
     .exactOptional()
     .describe('More arguments of ansible-playbook, such as -e and --skip-tags. Default: no more.'),

@@ -25,7 +25,7 @@ export interface FoundFiles extends Pick<ProjectFiles, 'trees' | 'keys'> {
  * @throws UsageError if the options do not fit together
  */
 export function findFiles(options: ProjectOptions, sshKeys: readonly string[] = []): FoundFiles {
-  const { rollout, limit, packageSources = [], mayFail = [] } = options;
+  const { rollout, upgrade, groups, limit, packageSources = [], mayFail = [] } = options;
   const commands = [options.command ?? []].flat();
   const absolute = (paths: readonly string[] = []) => paths.map((path) => resolve(path));
   const [folder = '', ...more] = absolute(options.folders);
@@ -79,7 +79,9 @@ export function findFiles(options: ProjectOptions, sshKeys: readonly string[] = 
     playbooks: playbooks.map((one) => (isCollectionPlaybook(one) ? one : nameOf(resolve(one)))),
     commands,
     rollout,
+    upgrade,
     inventories: inventories.map(nameOf),
+    groups,
     limit,
     arguments: options.arguments ?? [],
     packageSources,

@@ -127,11 +127,34 @@ test('vault identities may lie outside the project, and one play may fill the gr
   expect(inventoryOf(provisioner).vaulted).toEqual(['another-one', 'open-sesame', 'tiger-lily']);
 });
 
+test.for([{ playbooks: ['site.yml'] }, { command: 'ansible-playbook site.yml' }])(
+  'Ansible sees only the hosts of `groups`, with %o',
+  ({ playbooks, command }) => {
+    const folder = temporaryFolder({
+      'ansible.cfg': '[defaults]\ninventory=hosts',
+      hosts: '[control]\nc[1:2]\n[compute]\nn[1:200]\n[db:children]\ncontrol\n[deploy]\nlocalhost',
+      'group_vars/all': `seen: "{{ groups.all | sort | join(' ') }}; {{ groups.compute | join }}"`,
+      'site.yml': '- hosts: all',
+    });
+    const how = playbooks ? { playbooks: [join(folder, 'site.yml')] } : { command };
+    const { provisioner } = findFiles({ folders: [folder], groups: ['db', 'n7'], ...how });
+    expect(inventoryOf(provisioner).hosts).toMatchObject(
+      ['n7', 'c1', 'c2'].map((name) => ({ name, variables: { seen: 'c1 c2 localhost n7; n7' } })),
+    );
+  },
+);
+
 test.for<[string, Record<string, string>, string[], RegExp]>([
   ['an empty inventory', { hosts: '' }, [], /a host besides localhost, found none/],
   ['a broken inventory', { hosts: 'a\n[db\n' }, [], /rejects the project: hosts: Failed to parse/],
   ['a byte-order mark', { hosts: '\ufeff[db]\ndb1' }, [], /a byte-order mark .* at hosts:1:1/],
   ['too many hosts', { hosts: 'db[1:500]' }, [], /at most 16 hosts, found 500/],
+  [
+    'an unknown group',
+    { hosts: '[db]\ndb1' },
+    ['groups=db', 'groups=web'],
+    /a host of the inventory, found 'web'/,
+  ],
   ['an unknown limit', {}, ['limit=web'], /matches a host or a group, found 'web'/],
   ['plays that match no host', { 'site.yml': '- hosts: wbe' }, [], /only plays for 'wbe'/],
   ['an unknown argument', {}, ['arguments=--nope'], /unrecognized arguments: --nope/],

@@ -171,12 +171,17 @@ const isOwnTask = (path: string): boolean =>
 
 /** The command and the arguments are left out, because they may have secrets. */
 function settingsOf(provisioner: Provisioner): Readonly<Record<string, string>> {
-  const { workingFolder, playbooks, inventories, limit = '' } = provisioner;
+  const { workingFolder, playbooks, inventories, groups = [], limit = '' } = provisioner;
   const listOf = (paths: readonly string[]) =>
     paths
       .map((path) => (isCollectionPlaybook(path) ? path : relative(workingFolder, path)))
       .join(', ');
-  const all = { playbooks: listOf(playbooks), inventory: listOf(inventories), limit };
+  const all = {
+    playbooks: listOf(playbooks),
+    inventory: listOf(inventories),
+    groups: groups.join(', '),
+    limit,
+  };
   return Object.fromEntries(Object.entries(all).filter(([, value]) => value !== ''));
 }
 
@@ -298,7 +303,7 @@ function parseUnit(name: string, { hosts, groups }: Hosts): NamedUnit {
   if (machines !== undefined) return { name, unit, machines };
   throw new UsageError(
     `expected a host or a group with machines in '${name}', found '${place}'; ${suggestion(place, [...known.keys()])}`,
-    { hint: `${hint} Only hosts within \`limit\` are machines.` },
+    { hint: `${hint} Only hosts within \`groups\` and \`limit\` are machines.` },
   );
 }
 
@@ -322,7 +327,7 @@ export function planHosts(
     const problem = problemOf(host, hosts);
     if (problem !== undefined) {
       throw new UsageError(`the host ${host.name} of the inventory: ${problem}`, {
-        hint: 'Leave it out with `limit`, or override its variables in a second inventory.',
+        hint: 'Leave it out with `groups`, or override its variables in a second inventory.',
       });
     }
     return {

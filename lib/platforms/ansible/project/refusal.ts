@@ -11,11 +11,19 @@ import { WORDING } from './wording.ts';
 
 /** Why ask.py has no answer. */
 export interface Refused extends MaybeSecret {
-  readonly kind: 'invalid' | 'arguments' | 'empty' | 'limit' | 'plays' | 'size' | 'command';
+  readonly kind:
+    | 'invalid'
+    | 'arguments'
+    | 'empty'
+    | 'groups'
+    | 'limit'
+    | 'plays'
+    | 'size'
+    | 'command';
   readonly text: string;
 }
 
-export const FEWER_HOSTS = 'Choose the hosts of one cluster with `limit`.';
+export const FEWER_HOSTS = 'Name the groups to test in `groups` (for init: --set groups=NAME).';
 
 export function refusalError(
   { kind, text, ...values }: Refused,
@@ -27,6 +35,13 @@ export function refusalError(
       return new UsageError(`expected an inventory of at most ${MAX_HOSTS} hosts, found ${text}`, {
         hint: `${FEWER_HOSTS} If some are containers on the others, see docs/ansible-machines.md#containers-in-a-machine.`,
       });
+    case 'groups':
+      return new UsageError(
+        `groups: expected a group or a host of the inventory, found '${text}'`,
+        {
+          hint: '`ansible-inventory --graph` lists them.',
+        },
+      );
     case 'limit':
       return new UsageError(`expected a limit that matches a host or a group, found '${text}'`, {
         hint: '`ansible-inventory --graph` lists them.',

@@ -4,10 +4,12 @@ import type { Difference } from '../../../core/user-files/difference.ts';
 import { fileParts } from '../../../core/user-files/digests.ts';
 import { textOf } from '../../../core/user-files/mounted-files.ts';
 import { isWithin } from '../../../core/user-files/paths.ts';
+import { PROJECT_FILE } from '../../../core/user-files/project-file.ts';
 import { type IdentifyImage, OWN_IMAGE } from '../../../model/cluster/image-name.ts';
 import { changedKeys, describeKey, withValueAt } from '../../../model/deployment/changed-keys.ts';
 import type { Compared, Fingerprint, Inputs, Version } from '../../../model/deployment/versions.ts';
 import { takenFromShell } from '../controller/environment.ts';
+import { whyNoUpgrade } from '../provisioning/upgrade.ts';
 import { isImageOf } from '../surroundings/sources.ts';
 import { copiedFiles, notableFolders } from './copy.ts';
 import type { ProjectPlan } from './read.ts';
@@ -29,6 +31,8 @@ export function fingerprintOf(plan: ProjectPlan): Fingerprint {
           inventory: inventories.map(near),
           command: commands.length > 1 ? commands : commands[0],
           rollout: provisioner.rollout,
+          upgrade: provisioner.upgrade,
+          groups: provisioner.groups,
           limit,
           controller: provisioner.controller && {
             ...provisioner.controller,
@@ -83,7 +87,11 @@ export function compareProjects(old: Version<ProjectPlan>, now: Version<ProjectP
       reason: 'each version provisions its own',
     }),
   );
-  return { before, differences, changesRuns: differences.length > 0 };
+  const reason = whyNoUpgrade(old.plan.provisioner, now.plan.provisioner);
+  const lacking: readonly Difference[] = reason
+    ? [{ file: PROJECT_FILE, setting: 'upgrade', change: 'missing', status: 'not judged', reason }]
+    : [];
+  return { before, differences: [...differences, ...lacking], changesRuns: differences.length > 0 };
 }
 
 export async function shardParts(

@@ -46,7 +46,7 @@ function settingsOf(
   const { root: _, vaultPasswordFile: __, vaultIdentities: ___, ...options } = provisioner;
   return [
     FORMAT,
-    { ...options, rollout: undefined, copyOf: undefined },
+    { ...options, rollout: undefined, upgrade: undefined, copyOf: undefined },
     hosts,
     images,
     networks.map(({ name, prefixLength, mtu }) => [name, prefixLength, mtu]),

@@ -8,7 +8,11 @@ import { beginWait } from '../../../core/async/waits.ts';
 import { UsageError } from '../../../core/errors/errors.ts';
 import { isWithin } from '../../../core/user-files/paths.ts';
 import type { WrittenFiles } from '../../../model/cluster/machine.ts';
-import type { PlaybookRequest, RunPlaybook } from '../../../model/cluster/playbook.ts';
+import type {
+  PlaybookRequest,
+  PlaybookResult,
+  RunPlaybook,
+} from '../../../model/cluster/playbook.ts';
 import { serviceShares } from '../../docker/machines/cpu-shares.ts';
 import { filesIn, versionOf } from '../changes/usage.ts';
 import { inProject, linksOf, PROJECT } from '../controller/contents.ts';
@@ -18,12 +22,17 @@ import { sourceOf } from '../project/layout.ts';
 import type { Booted } from './booted.ts';
 import { failureOf, hasLoggedIn, notesOn } from './outcome.ts';
 import { runAnsible } from './run-ansible.ts';
+import { hasOneRelease, upgradedSetting, watchImages, whyNoUpgrade } from './upgrade.ts';
 
 export interface StepOptions {
   readonly written: Buffer;
   /** Those of provisioning. See `Usage`. */
   readonly marks: readonly string[];
   readonly revisionOf: (key: string) => AnsiblePlan;
+}
+
+interface Request extends PlaybookRequest {
+  readonly upgrades?: true;
 }
 
 const LAST_LINES = 40;
@@ -34,9 +43,11 @@ export function playbookPart(
   options: StepOptions,
 ): RunPlaybook & { written(): Buffer } {
   let { written } = options;
-  const run: RunPlaybook = async (request) => {
+  const planOf = ({ revision }: PlaybookRequest): AnsiblePlan =>
+    revision === undefined ? booted.plan : options.revisionOf(revision);
+  const play = async (request: Request): Promise<PlaybookResult> => {
     const { revision, withinMs, signal } = request;
-    const plan = revision === undefined ? booted.plan : options.revisionOf(revision);
+    const plan = planOf(request);
     using wait = beginWait(monotonicClock, 'the playbook ends', withinMs);
     const progress: Progress = (_, task) => {
       if (task !== undefined) wait.state = `task '${task}'`;
@@ -80,6 +91,26 @@ export function playbookPart(
       usage: { version: versionOf(plan.provisioner), marks: outcome.marks },
     };
   };
+  /** The revision that was last released on each machine. */
+  const versions = new Map(booted.plan.hosts.map(({ name }) => [name, booted.plan.provisioner]));
+  const run: RunPlaybook = async (request) => {
+    if (request.file !== undefined || request.command !== undefined || request.provisions)
+      return play(request);
+    const { provisioner: next } = planOf(request);
+    const targets = request.machines ?? [...versions.keys()];
+    const older = [...new Set(targets.flatMap((name) => versions.get(name) ?? []))].filter(
+      (one) => one !== next,
+    );
+    const refusal = older.map((one) => whyNoUpgrade(one, next)).find(Boolean);
+    if (refusal !== undefined)
+      return { exitCode: undefined, output: '', failedTasks: [], hosts: [], refusal };
+    for (const name of targets) versions.set(name, next);
+    if (older.length === 0 || hasOneRelease(next)) return play(request);
+    if (older.some((one) => upgradedSetting(one, next)))
+      return play({ ...request, upgrades: true });
+    const whyWrong = await watchImages(booted);
+    return { ...(await play(request)), refusal: await whyWrong() };
+  };
   return Object.assign(run, {
     written: () => written,
     hostsOf: (key: string) => presentHosts(options.revisionOf(key)),
@@ -89,17 +120,18 @@ export function playbookPart(
 const presentHosts = ({ hosts, heldBack = [] }: AnsiblePlan): readonly string[] =>
   hosts.map(({ name }) => name).filter((name) => !heldBack.includes(name));
 
-/** What a step runs: its playbook, its command, the project's rollout, or else all of provisioning. */
+/** What a step runs: its playbook, its command, the project's rollout or upgrade, or else all of provisioning. */
 export function requested(
   own: Provisioner,
   {
     file,
     provisions,
-    command = provisions ? undefined : own.rollout,
+    upgrades,
+    command = provisions ? undefined : own[upgrades ? 'upgrade' : 'rollout'],
     machines,
     absent,
     arguments: more,
-  }: Omit<PlaybookRequest, 'revision' | 'withinMs'>,
+  }: Omit<Request, 'revision' | 'withinMs'>,
 ): Provisioner {
   const named = (one: string) => (isCollectionPlaybook(one) ? one : join(own.workingFolder, one));
   return {

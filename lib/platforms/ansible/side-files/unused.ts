@@ -80,9 +80,9 @@ const FINDS_FILES =
   /\blocal_action\b|\bdelegate_to:.*(localhost|127\.0\.0\.1)|connection[:=] *["']?local|\bhosts:.*localhost|(\bwith_|\(\s*["'])[\w.]*?(pipe|lines|fileglob|filetree)\b/;
 const OWN_PLUGIN = /(^|\/)((action|lookup|vars)_plugins|plugins\/(action|lookup|vars))\//;
 
-const hasPrograms = ({ commands, rollout, files }: Provisioner): boolean =>
+const hasPrograms = ({ commands, rollout, upgrade, files }: Provisioner): boolean =>
   commands.length > 0 ||
-  rollout !== undefined ||
+  (rollout ?? upgrade) !== undefined ||
   files.some((name) => OWN_PLUGIN.test(name) && !name.includes('ansible_collections/'));
 
 const isInert = (name: string): boolean => INERT_PATTERNS.some((one) => namesFile(one, name));
@@ -96,7 +96,7 @@ function unnamedAmong(
   provisioner: Provisioner,
   texts: readonly string[],
 ): readonly string[] {
-  const { files, commands, rollout = '', environment, workingFolder } = provisioner;
+  const { files, commands, rollout = '', upgrade = '', environment, workingFolder } = provisioner;
   const unused = new Set(offered);
   let used = files.filter((name) => !unused.has(name));
   const mixed = new Set(foldersAbove(used));
@@ -118,6 +118,7 @@ function unnamedAmong(
     ...texts,
     ...commands,
     rollout,
+    upgrade,
     ...provisioner.arguments,
     ...Object.values(environment),
   ];

@@ -1,6 +1,6 @@
 import type Docker from 'dockerode';
-import { UsageError } from '../../../core/errors/errors.ts';
 import { matchesText } from '../../../core/user-files/file-patterns.ts';
+import { imageMissing } from '../../../model/cluster/image-name.ts';
 
 /** A host outside the deployment. In `packageSources`, its name may begin with `*.`. */
 export interface Source {
@@ -69,10 +69,7 @@ export async function hostImages(
   const found = patterns.flatMap((pattern) => {
     const own = all.filter(([name]) => isImageOf(pattern, name));
     if (own.length > 0) return own;
-    throw new UsageError(
-      `containerImages: expected an image ${pattern} in this host's Docker, found none`,
-      { hint: 'Get it with `docker pull` or `docker load`, or name your own with `docker tag`.' },
-    );
+    throw imageMissing(pattern);
   });
   return new Map(found.toSorted(([one], [other]) => (one < other ? -1 : 1)));
 }

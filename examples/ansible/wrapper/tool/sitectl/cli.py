@@ -8,6 +8,7 @@ PLAYBOOKS = {
     "bootstrap": "bootstrap.yml",
     "deploy": "site.yml",
     "reconfigure": "site.yml",
+    "upgrade": "upgrade.yml",
     "recover": "recover.yml",
 }
 

@@ -18,7 +18,8 @@
       register: created
       changed_when: created.rc == 0
       failed_when: created.rc != 0 and 'already in use' not in created.stderr
-      when: sitectl_action == 'deploy'
+      notify: Restart the store
+      when: sitectl_action in ['deploy', 'upgrade']
 
   post_tasks:
     - name: Wait for the store

@@ -10,7 +10,8 @@ from ansible.errors import AnsibleError
 from . import FOLDER
 from .common import LOCALHOST, SETTINGS, emit, leaves
 from .errors import Refusal, explain, unread, vaulted
-from .outline import outline
+from .members import unknown_groups
+from .outline import outline, overridden
 from .passwords import of_secret_files, variables_in
 from .variables import Variables, compile_once, templar_for
 
@@ -36,7 +37,8 @@ def answer(executor, playbooks):
 
     loader, inventory, manager = executor._loader, executor._inventory, executor._variable_manager
     if "changed" in QUESTION:
-        emit("answer", files=outline(QUESTION["changed"], loader, inventory))
+        files = outline(QUESTION["changed"], loader, inventory)
+        emit("answer", files=files, overridden=overridden(files, loader))
         return 0
     # Ansible would continue with the hosts above a syntax error.
     if unread and not inventory._inventory.processed_sources:
@@ -98,6 +100,8 @@ def open_vaults(loader):
 
 def chosen_hosts(inventory):
     """A command's own --limit chooses no machines, because it may reach the others in another way."""
+    if unknown := unknown_groups(inventory):
+        raise Refusal("groups", unknown[0])
     own = inventory._subset
     if IS_OF_COMMAND:
         inventory.subset(None)

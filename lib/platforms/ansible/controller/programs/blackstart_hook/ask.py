@@ -71,7 +71,7 @@ def ask():
     if len(inventory["hosts"]) > QUESTION["maxHosts"]:
         return {"refusal": {"kind": "size", "text": str(len(inventory["hosts"])), "vaulted": []}}
     inventory["addresses"] = sorted(set(ADDRESS.findall("\n".join([*texts.values(), *inventory["addresses"]]))))
-    inventory["gaps"] += [one["text"] for one in refusals if one["kind"] not in ("size", "limit")]
+    inventory["gaps"] += [one["text"] for one in refusals if one["kind"] not in ("size", "groups", "limit")]
     inventory["replaced"] += plain
     return {"inventory": inventory}
 
@@ -79,10 +79,15 @@ def ask():
 def ask_outline():
     """Only some Ansibles of a command may have the inventory, or the password of a vault."""
     answers = of_type("answer", [event for words in QUESTION["stages"] for event in run(words, {})])
-    if QUESTION["arguments"] or not answers:
-        answers += of_type("answer", run_directly())
-    files = [pair for answer in answers for pair in answer["files"].items()]
-    return {"outline": dict(sorted(files, key=lambda pair: (pair[1]["isAnsible"], len(pair[1]))))}
+    direct = of_type("answer", run_directly()) if QUESTION["arguments"] or not answers else []
+    pairs = [pair for answer in [*answers, *direct] for pair in answer["files"].items()]
+    files = dict(sorted(pairs, key=lambda pair: (pair[1]["isAnsible"], len(pair[1]))))
+    for name, file in files.items():
+        for part in file.get("parts", ()):
+            sources = [one["overridden"].get(name, {}).get(part["name"]) for one in answers or direct]
+            if part["kind"] == "variable" and all(sources):
+                part["unusable"] = f"{sources[0]} overrides it"
+    return {"outline": files}
 
 
 def small_texts():

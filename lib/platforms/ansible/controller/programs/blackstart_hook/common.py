@@ -59,5 +59,9 @@ def position_of(source):
     return (origin.path, origin.line_num, origin.col_num) if origin else (None, None, None)
 
 
+def is_control_node(host):
+    return host.name in LOCALHOST or host.vars.get("ansible_connection") == "local"
+
+
 def is_template(text):
     return "{{" in text or "{%" in text

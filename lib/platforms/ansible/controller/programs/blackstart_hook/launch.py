@@ -1,6 +1,6 @@
-"""What each Ansible gets, whatever arguments a command gives it: no prompts, the limit, and the program ssh."""
+"""What each Ansible gets, whatever arguments a command gives it: no prompts, the groups, the limit, and the program ssh."""
 
-from .common import LOCALHOST, SETTINGS, around
+from .common import SETTINGS, around, is_control_node
 
 # Only the program ssh has the key of the run, and asks for the account.
 OTHER_SSH = [
@@ -21,9 +21,11 @@ def use_ssh_program(module):
 
 
 def adapt(module):
+    from .members import keep_only_groups
     from .parts import watch_inventories
 
     watch_inventories()
+    keep_only_groups()
 
     @around(module.CLI, "post_process_args")
     def without_prompts(process, cli, options):
@@ -53,7 +55,7 @@ def apply_limit(inventory):
     outside.update(
         (name, str(host.vars.get("ansible_host", name)))
         for name, host in inventory.hosts.items()
-        if host not in inside and name not in LOCALHOST and host.vars.get("ansible_connection") != "local"
+        if host not in inside and not is_control_node(host)
     )
 
     @around(inventory, "get_hosts")

@@ -5,9 +5,12 @@ import os
 import re
 from collections.abc import Mapping
 
+from ansible import constants, context
+
 from . import pieces
 from .common import MOST_TEMPLATE_BYTES, SETTINGS, is_template, position_of
 from .meaning import as_list, call_of, conditions, meaning_of
+from .members import hidden
 from .parts import BRANCHES, SECTIONS, definitions, entries, included_by, inventories, is_meta, place_of, role_of, role_place
 from .values import texts_in
 
@@ -22,7 +25,7 @@ def outline(names, loader, inventory):
     """A file that Ansible cannot parse or decrypt has no parts."""
     found = {}
     for name in names:
-        path = os.path.realpath(os.path.join(SETTINGS["workingFolder"], name))
+        path = path_of(name)
         found[name] = {"isAnsible": False}
         # It may be any text or data.
         with contextlib.suppress(Exception):
@@ -39,16 +42,42 @@ def outline(names, loader, inventory):
     return found
 
 
+def overridden(files, loader):
+    """For each file, the variables that a later -e sets too, with that -e. No other definition wins against it."""
+    from ansible.parsing.splitter import parse_kv
+
+    sources = []
+    for given in context.CLIARGS.get("extra_vars", ()) if constants.DEFAULT_HASH_BEHAVIOUR == "replace" else ():
+        if given.startswith("@"):
+            sources.append((os.path.realpath(given[1:]), loader.load_from_file(given[1:])))
+        else:
+            sources.append((None, loader.load(given) if given.startswith("{") else parse_kv(given)))
+    found = {}
+    for name, file in files.items():
+        own = [at + 1 for at, (path, _) in enumerate(sources) if path == path_of(name)]
+        if own or file["isAnsible"]:
+            found[name] = {
+                str(variable): os.path.relpath(path, SETTINGS["workingFolder"]) if path else "an argument -e"
+                for path, variables in sources[max(own, default=0) :]
+                for variable in variables
+            }
+    return found
+
+
+def path_of(name):
+    return os.path.realpath(os.path.join(SETTINGS["workingFolder"], name))
+
+
 def variables_in(path, data):
     with open(path, "rb") as file:
-        hidden = {"name": "one of its keys"} if file.read(14) == b"$ANSIBLE_VAULT" else {}
+        unnamed = {"name": "one of its keys"} if file.read(14) == b"$ANSIBLE_VAULT" else {}
     for place, scope, name, value in definitions(path, data):
         yield {
             **part("variable", name, name, place),
             "scope": scope,
             "meaning": meaning_of(value),
             "isLiteral": not any(is_template(text) for _, text in texts_in(value)),
-            "pieces": [*({**one, **hidden} for one in pieces.keys(value)), *pieces.items(value), *pieces.inline_branches(value)],
+            "pieces": [*({**one, **unnamed} for one in pieces.keys(value)), *pieces.items(value), *pieces.inline_branches(value)],
         }
 
 
@@ -60,6 +89,9 @@ def part(kind, name, source, place):
 def others_in(path, data, inventory):
     if path in inventories:
         yield {**part("rest", "hosts and groups", None, ""), "meaning": meaning_of(inventory.get_groups_dict())}
+        if hidden:
+            unusable = "`groups` leaves them out"
+            yield {**part("rest", "other hosts", None, " hidden"), "meaning": meaning_of(hidden), "unusable": unusable}
     elif is_meta(path):
         yield from roles_in("", data.get("dependencies"))
         for key in data.keys() - {"galaxy_info", "dependencies"}:

@@ -24,7 +24,7 @@ VAULT = """$ANSIBLE_VAULT;1.1;AES256
 FILES = {
     "ansible.cfg": "[defaults]\ninventory = hosts\nvault_password_file = password",
     "password": "trial",
-    "hosts": "present\nabsent\noutside",
+    "hosts": "hidden\n[tested]\npresent\nabsent\noutside",
     "group_vars/all/plain.yml": "trial_password: in-a-variable",
     "group_vars/all/vault.yml": VAULT,
     "site.yml": """
@@ -35,7 +35,7 @@ FILES = {
     - { name: First, fail: { msg: first } }
     - { name: Second, fail: { msg: "{{ item }}" }, loop: ["{{ trial_password }}"] }""",
 }
-RUNNING = {"mayFail": ["First"], "absent": ["absent"], "limit": "all:!outside", "hostSysctls": []}
+RUNNING = {"mayFail": ["First"], "absent": ["absent"], "groups": ["tested"], "limit": "all:!outside", "hostSysctls": []}
 READING = {"question": {"maxHosts": 4}}
 
 
