@@ -12,6 +12,8 @@ import type { Server } from './servers.ts';
 export interface Discovery {
   /** A first message that needs no login, and changes nothing. Empty if the server speaks first. */
   readonly hello: string;
+  /** Set if TLS starts inside the protocol, so that one port may serve with and without it. */
+  readonly startsTls?: true;
   /** Ports to which `init` must never connect. */
   readonly fragilePorts?: readonly number[];
   /**

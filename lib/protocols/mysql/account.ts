@@ -35,20 +35,16 @@ export function sqlAccountOf(members: Members, options: Partial<MysqlOptions>): 
       ),
     connect: (server, inRun, withinMs) => {
       const { tls, ...endpoint } = endpointOf(server, inRun);
-      const { ca, cert, key, rejectUnauthorized = true } = tls ?? {};
+      const { ca, cert, key, rejectUnauthorized = true, checkServerIdentity } = tls ?? {};
       return connectSql(endpoint, withinMs, {
         ...login(),
         port: endpoint.port,
-        // The driver checks the certificate against `host`, and connects only through `stream`.
+        // The driver sends `host` as the server's name, and connects only through `stream`.
         host: options.tls?.serverName ?? server.host,
         stream: () => connectSocket({ host: endpoint.address, port: endpoint.port, noDelay: true }),
-        ...(tls && {
-          ssl: {
-            ...({ ca, cert, key } as object),
-            rejectUnauthorized,
-            verifyIdentity: rejectUnauthorized && connector.fronts.includes(server),
-          },
-        }),
+        ...(tls && { ssl: { ...({ ca, cert, key } as object), rejectUnauthorized } }),
+        ...(tls &&
+          rejectUnauthorized && { checkName: (peer) => checkServerIdentity?.(server.host, peer) }),
       });
     },
   });

@@ -1,3 +1,4 @@
+import type { PeerCertificate, TLSSocket } from 'node:tls';
 import type { Connection, ConnectionOptions, QueryOptions, RowDataPacket } from 'mysql2';
 import type { Host } from '../../model/cluster/machine.ts';
 import type { Sql } from '../sql/access.ts';
@@ -11,7 +12,10 @@ export const account = { user: 'blackstart', password: 'blackstart', database: '
 /** The administrator in the images of replication and of MySQL. Unlike `account`, it may write to a read-only server. */
 export const admin = { user: 'admin', password: 'admin', database: account.database };
 
-export type Login = ConnectionOptions;
+export interface Login extends ConnectionOptions {
+  /** Checks the name in the server's certificate. The driver's own check rejects every IP address. */
+  readonly checkName?: (certificate: PeerCertificate) => Error | undefined;
+}
 
 /** A connection that can also return rows with the names of their columns. */
 export interface SqlConnection extends Sql {
@@ -22,7 +26,7 @@ export interface SqlConnection extends Sql {
 export async function connectSql(
   host: Host,
   withinMs: number,
-  login: Login = account,
+  { checkName, ...login }: Login = account,
 ): Promise<SqlConnection> {
   const { default: mysql } = await import('mysql2');
   const connection = mysql.createConnection({
@@ -56,6 +60,12 @@ export async function connectSql(
     });
     connection.once('connect', () => {
       clearTimeout(late);
+      const { stream } = connection as Connection & { readonly stream: TLSSocket };
+      const mismatch = checkName?.(stream.getPeerCertificate());
+      if (mismatch !== undefined) {
+        connection.destroy();
+        return reject(mismatch);
+      }
       resolve({
         query: (sql, values = []) =>
           query<RowDataPacket[]>(connection, { sql, values: [...values], rowsAsArray: true }).catch(

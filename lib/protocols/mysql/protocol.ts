@@ -49,6 +49,7 @@ export const mysql = {
   },
   discovery: {
     hello: '',
+    startsTls: true,
     // Galera's own ports. A stray connection there takes the place of a state transfer, or crashes older versions.
     fragilePorts: [4444, 4567, 4568],
     primary: 'only-writer',

@@ -52,6 +52,7 @@ export const postgresql = {
   discovery: {
     // An SSLRequest.
     hello: '\0\0\0\x08\x04\xd2\x16\x2f',
+    startsTls: true,
     primary: 'only-writer',
     sendLarge: ({ server, login, members, inRun }) =>
       postgresqlConnector(members, login).use(server, inRun, (sql) =>

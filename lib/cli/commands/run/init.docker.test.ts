@@ -88,6 +88,22 @@ secrets: { one: { file: one.txt }, two: { file: two.txt } }`,
   ]);
 });
 
+test('a database that only offers TLS gets it, if an authority of the project verifies it', async () => {
+  const server = (name: string, more: string) =>
+    `${name}: { ${built('mariadb')}, environment: { MARIADB_ROOT_PASSWORD: first-secret }, ${more} }`;
+  const cwd = temporaryFolder({
+    'compose.yaml': `
+services:
+  ${server('plain', 'command: [--skip-log-bin]')}
+  ${server('signed', 'volumes: [./certs:/certs], command: [--ssl-cert=/certs/server.pem, --ssl-key=/certs/server.key]')}`,
+  });
+  writeCertificates(join(cwd, 'certs'), ['signed']);
+  const { topology, output } = await initIn(cwd);
+  expect(topology.systems, output).toHaveProperty('db-signed.tls', { ca: 'certs/ca.pem' });
+  expect(topology.systems).not.toHaveProperty('db-plain.tls');
+  expect(output.match(/a test operation succeeded/g)).toHaveLength(2);
+});
+
 test('a job that sleeps and fails once is awaited; its writer is taken, behind a proxy that ends TLS', async () => {
   const cwd = temporaryFolder({
     'lb.cfg': `global\n ssl-load-extra-del-ext\n${TIMEOUTS}listen a\n bind :6380 ssl crt /certs/server.crt\n server a main:6379\n`,

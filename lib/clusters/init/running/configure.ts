@@ -341,7 +341,10 @@ async function tlsLines(
   const node = firstOf(nodes);
   const fronts = front === undefined ? nodes : [asFront(front, options)];
   const nodesHaveTls = node.hasTls || login?.tls !== undefined;
-  if (!nodesHaveTls && !firstOf(fronts).hasTls) return [];
+  if (!nodesHaveTls && !firstOf(fronts).hasTls)
+    return login && node.protocol.discovery.startsTls
+      ? offeredTls(nodes, fronts, login, options)
+      : [];
   const secured = [...new Set([...fronts, ...(nodesHaveTls ? nodes : [])])];
   const known = {
     ...node.identity,
@@ -350,12 +353,36 @@ async function tlsLines(
   };
   const isAccepted = async (tls: TlsOptions): Promise<boolean> => {
     if (!(front ?? node).hasTls)
-      return login !== undefined && acceptsLogin(secured, { ...login, tls }, options);
+      return login !== undefined && acceptsLogin(secured, { ...login, tls }, options, fronts);
     const endpointOf = endpoints(plan, tls, fronts);
     const results = secured.map((one) => acceptsTls(endpointOf(one, firstOf(machines))));
     return (await Promise.all(results)).every(Boolean);
   };
   return [await tlsLine(read, known, isAccepted, certifiedNames(read))];
+}
+
+/**
+ * The setting `tls` for servers that only offer TLS, if an authority of the project verifies them. The deployment's
+ * clients then use it. Many servers also offer a certificate that they have made themselves.
+ */
+async function offeredTls(
+  nodes: readonly Listener[],
+  fronts: readonly Listener[],
+  login: Login,
+  options: RouteOptions,
+): Promise<readonly Line[]> {
+  const { read } = options;
+  const all = [...new Set([...fronts, ...nodes])];
+  const accepts = (servers: readonly Listener[], tls: TlsOptions): Promise<boolean> =>
+    acceptsLogin(servers, { ...login, tls }, options, fronts);
+  if (!(await accepts(fronts, { insecure: true }))) return [];
+  for (const known of all.length > fronts.length ? [{}, { endsAt: 'proxy' } as const] : [{}]) {
+    const isAccepted = async (tls: TlsOptions): Promise<boolean> =>
+      tls.ca !== undefined && accepts(tls.endsAt ? fronts : all, tls);
+    const line = await tlsLine(read, known, isAccepted, certifiedNames(read));
+    if (line.todo === undefined) return [line];
+  }
+  return [];
 }
 
 /** A proxy as clients use it: by its virtual IP, and with TLS if it has demanded that at the login. */

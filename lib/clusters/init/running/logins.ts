@@ -40,14 +40,19 @@ export const acceptsLogin = (...attempt: Parameters<typeof logInAt>): Promise<bo
     () => false,
   );
 
-/** Rejects with the error of the first server that does not accept a login. */
+/**
+ * Rejects with the error of the first server that does not accept a login.
+ *
+ * @param fronts the servers whose certificates must have the name that clients use; by default all
+ */
 export async function logInAt(
   servers: readonly Listener[],
   login: Login,
   project: RunningProject,
+  fronts: readonly Listener[] = servers,
 ): Promise<void> {
   for (const server of servers)
-    await systemAt(server, login, project).logIn?.(server, firstOf(project.machines));
+    await systemAt(server, login, project, fronts).logIn?.(server, firstOf(project.machines));
 }
 
 const MOST = { user: 10, password: 25, vhost: 3, database: 3 };
@@ -129,9 +134,14 @@ export function loginLines(
 }
 
 /** The system of a run, for one server. */
-export function systemAt(server: Listener, login: Login, project: RunningProject): ProtocolSystem {
+export function systemAt(
+  server: Listener,
+  login: Login,
+  project: RunningProject,
+  fronts: readonly Listener[] = [server],
+): ProtocolSystem {
   const { id, protocol } = server;
-  const { members } = accessTo(server, login, project);
+  const { members } = accessTo(server, login, project, fronts);
   return protocol.system(members, { ...login, nodes: [id], protocol: protocol.name });
 }
 
@@ -139,9 +149,10 @@ export function accessTo(
   server: Listener,
   login: Login,
   { plan, machines }: RunningProject,
+  fronts: readonly Listener[] = [server],
 ): Access {
   const anyCertificate = server.hasTls ? { insecure: true, ...server.identity } : undefined;
-  const endpointOf = endpoints(plan, login.tls ?? anyCertificate, [server]);
+  const endpointOf = endpoints(plan, login.tls ?? anyCertificate, fronts);
   const inRun = firstOf(machines);
   const members: Members = {
     name: server.id,
