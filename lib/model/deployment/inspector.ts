@@ -35,8 +35,11 @@ export interface TraceOptions {
 /** Looks into a running project, of which nothing but its containers is known. */
 export interface Inspector {
   containers(): Promise<readonly ContainerView[]>;
-  /** Runs `act`, and returns those of `to` to which the container has sent packets meanwhile. */
-  trace(options: TraceOptions, act: () => Promise<unknown>): Promise<readonly SocketAddress[]>;
+  /** Runs `act`, and returns those of `to` to which the container has sent packets meanwhile, with their total size. */
+  trace(
+    options: TraceOptions,
+    act: () => Promise<unknown>,
+  ): Promise<readonly (SocketAddress & { readonly bytes: number })[]>;
   /** Replaces the plan's `reachable` addresses, so that the harness can connect to virtual IPs. */
   forward(reachable: readonly string[]): Promise<void>;
   runScript(script: PlannedScript): Promise<void>;

@@ -6,7 +6,7 @@ import { postgresql } from '../../../protocols/postgresql/protocol.ts';
 import { type RouteOptions, traceRoutes } from './routes.ts';
 
 test.for(['127.0.0.0/8', '::1', 'a socket'])(
-  'a pooler that uses %s leads to the server on its own machine',
+  'a pooler that uses %s leads to the server on its own machine, and a few large packets make no proxy',
   async (way) => {
     const portBehindSocket = async ({ server }: Access) =>
       way === 'a socket' && server.port === 6432 ? 5432 : undefined;
@@ -19,7 +19,10 @@ test.for(['127.0.0.0/8', '::1', 'a socket'])(
       }),
     );
     const trace = async ({ from, to }: TraceOptions) =>
-      to.filter(({ address }) => from.endsWith('6432') && address === way);
+      from.endsWith('6432')
+        ? to.flatMap((one) => (one.address === way ? { ...one, bytes: 50_000 } : []))
+        : // The TLS handshakes of a monitor on the server's machine.
+          to.slice(-1).map((one) => ({ ...one, bytes: 3_500 }));
     const options = {
       listeners,
       logins: new Map(listeners.map((one) => [one, {}])),

@@ -1,3 +1,4 @@
+import { sum } from '../../../core/lists.ts';
 import type { Login } from '../../../protocols/discovery.ts';
 import { exchange, PADDING } from '../../../protocols/discovery.ts';
 import { isStateless } from '../../../protocols/index.ts';
@@ -94,6 +95,8 @@ export async function reachedFrom(
     machine === proxy.machine ? [...addresses, ...LOOPBACK] : addresses;
   const socketsOf = (all: readonly Listener[]) =>
     all.flatMap((one) => addressesOf(one).map((address) => ({ address, port: one.port })));
+  // Enough for a proxy that chooses at random, or by weight.
+  const length = Math.min(8 * others.length, 40);
   const reached = await inspector.trace(
     {
       from: proxy.id,
@@ -102,14 +105,14 @@ export async function reachedFrom(
       leastBytes: PADDING.length / 2,
     },
     async () => {
-      // Enough for a proxy that chooses at random, or by weight.
-      const requests = Array.from({ length: Math.min(8 * others.length, 40) }, (_, number) =>
-        sendLarge(proxy, number, options),
-      );
+      const requests = Array.from({ length }, (_, number) => sendLarge(proxy, number, options));
       await Promise.allSettled(requests);
       await clock.sleep(blocked.length > 0 ? 1_000 : 50, signal);
     },
   );
+  // A health check with TLS sends large packets too, but only a few.
+  const isNoise = sum(reached, ({ bytes }) => bytes) < (length * PADDING.length) / 3;
+  if (isNoise && blocked.length === 0) return [];
   return others.filter((one) =>
     reached.some(({ address, port }) => port === one.port && addressesOf(one).includes(address)),
   );

@@ -139,7 +139,7 @@ export async function trace(
   agent: Agent,
   { to, blocked, leastBytes }: TraceOptions,
   act: () => Promise<unknown>,
-): Promise<readonly SocketAddress[]> {
+): ReturnType<Inspector['trace']> {
   const rule = ({ address, port }: SocketAddress, what: string) =>
     `add rule ${TABLE} output ${address.includes(':') ? 'ip6' : 'ip'} daddr ${address} tcp dport ${port} ${what}`;
   await agent.nft(
@@ -153,8 +153,10 @@ export async function trace(
   try {
     await act();
     const { output } = await agent.exec(['nft', 'list', 'table', ...TABLE.split(' ')]);
-    const packets = [...output.matchAll(/ packets (\d+)/g)].map(([, count]) => Number(count));
-    return to.filter((_, index) => (packets[index] ?? 0) > 0);
+    const counts = [...output.matchAll(/ packets \d+ bytes (\d+)/g)];
+    return to
+      .map((one, index) => ({ ...one, bytes: Number(counts[index]?.[1] ?? 0) }))
+      .filter(({ bytes }) => bytes > 0);
   } finally {
     await agent.nft(`add table ${TABLE}; delete table ${TABLE}`);
   }
