@@ -1,4 +1,5 @@
 import { shortLine } from '../../core/text/short-line.ts';
+import { plural, shortList } from '../../core/text/wording.ts';
 import type { Difference } from '../../core/user-files/difference.ts';
 import type { KnownFile } from '../file-kinds.ts';
 
@@ -32,6 +33,26 @@ export function describeDifference({ file, line, setting, change }: Difference):
   const place = line === undefined ? file : `${file} line ${line}`;
   const parts = [place, ...(setting === undefined ? [] : [setting]), change].join(': ');
   return shortLine(parts.replaceAll(/\p{Cc}/gu, ' '), 800);
+}
+
+/** More files than this with the same change and reason get one line on a terminal. */
+const MOST_LISTED = 20;
+
+/** `differenceLine` for each difference, but one line for many files that differ in the same way. */
+export function briefDifferenceLines(differences: readonly Difference[]): readonly string[] {
+  const keyOf = (one: Difference): unknown =>
+    (one.setting ?? one.line) === undefined
+      ? [one.status, one.change, one.reason, one.next].join('\n')
+      : one;
+  const groups = Map.groupBy(differences, keyOf);
+  return differences.flatMap((one) => {
+    const all = groups.get(keyOf(one)) ?? [];
+    if (all.length <= MOST_LISTED) return differenceLine(one);
+    if (one !== all[0]) return [];
+    const folders = new Set(all.map(({ file }) => /^(\.\.\/)*[^/]*\/?/.exec(file)?.[0] ?? file));
+    const file = `${plural(all.length, 'file')} (${shortList([...folders])})`;
+    return differenceLine({ ...one, file });
+  });
 }
 
 /** One line with the status, the difference, the reason and the next step. */

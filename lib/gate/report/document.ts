@@ -1,6 +1,10 @@
 import { basename, relative } from 'node:path';
 import { describeTranslation } from '../../configuration/apply/translate.ts';
-import { describeDifference, differenceLine } from '../../configuration/changes/difference.ts';
+import {
+  briefDifferenceLines,
+  describeDifference,
+  differenceLine,
+} from '../../configuration/changes/difference.ts';
 import { distinct } from '../../core/lists.ts';
 import { formatMs } from '../../core/text/duration.ts';
 import { plural } from '../../core/text/wording.ts';
@@ -102,7 +106,7 @@ function gateDocument(report: GateReport, rows = 0): Document {
     title: capitalized(formatChange(report)),
     verdict: { kind, because: reason },
     content: [
-      brief(list(notJudged(report.differences).map(differenceLine), { prefix: '  ' })),
+      brief(list(briefDifferenceLines(notJudged(report.differences)), { prefix: '  ' })),
       kind !== 'pass' && brief(lists),
       screen,
       detail([

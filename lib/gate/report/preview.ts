@@ -1,6 +1,6 @@
 import { styleText } from 'node:util';
 import { describeTranslation, type Translation } from '../../configuration/apply/translate.ts';
-import { differenceLine } from '../../configuration/changes/difference.ts';
+import { briefDifferenceLines } from '../../configuration/changes/difference.ts';
 import { type ChangedSetting, isNotUnderstood } from '../../configuration/changes/settings.ts';
 import { printable } from '../../core/text/printable.ts';
 import { shortLine } from '../../core/text/short-line.ts';
@@ -78,7 +78,7 @@ export function previewReport(preview: GatePreview, { colour }: ColourOptions): 
       ? []
       : [`  version: ${versions.baseline} → ${versions.candidate}`]),
     ...describeBeside(preview.besideVersions).map((sentence) => `    ${sentence}.`),
-    ...preview.differences.map((one) => `  ${differenceLine(one)}`),
+    ...briefDifferenceLines(preview.differences).map((line) => `  ${line}`),
     ...(isMostlyDropped(read, caveats) && shrinksExistingFile(changes) ? [REPLACES_FILE_HINT] : []),
     ...syntaxLines(preview.syntax),
     '',
