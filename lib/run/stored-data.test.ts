@@ -3,9 +3,11 @@ import { crash } from '../faults/process/crash.ts';
 import { kill } from '../faults/process/kill.ts';
 import { exec } from '../faults/steps/exec.ts';
 import { write } from '../faults/steps/write.ts';
+import { historyOf } from '../history/event-log.ts';
 import { nothingLost, rpo, rto } from '../judge/measures/assertions.ts';
 import { measures } from '../judge/measures/index.ts';
 import { reportOf } from '../judge/verdict/report.ts';
+import { stallsOf } from '../judge/verdict/stalls.ts';
 import type { BulkData, Collection } from '../model/cluster/bulk-data.ts';
 import { afterPrevious, afterRecovery, at } from '../model/scenario/schedule.ts';
 import { type DataModel, ReadSkipped } from '../model/scenario/system.ts';
@@ -97,6 +99,18 @@ describe('old data', () => {
     expect(kind).toBe('pass');
     expect(text).toContain(
       'All 8 old records in toy are intact, as read through toy-1, toy-2 and toy-3',
+    );
+  });
+
+  test('a stall of the harness leaves no doubt that it is intact', async () => {
+    const { history } = await run();
+    const stalled = [...history.events].map((event) =>
+      event.type === 'harness' ? { ...event, loopDelayMaxMs: 2_000 } : event,
+    );
+    const report = reportOf(historyOf(history.header, stalled), measures);
+    expect(stallsOf(report.history)).not.toEqual([]);
+    expect(report.verdict.judgements.map(({ measure }) => measure.name)).not.toContain(
+      'lost-old-data',
     );
   });
 

@@ -12,6 +12,7 @@ export const lostOldData: Measure = {
   unit: 'count',
   kind: 'safety',
   obligation: 'fixed',
+  stalls: 'none',
   meaning: 'records from before the load that are missing or changed on a node at the end',
   of: (history) =>
     history.events
