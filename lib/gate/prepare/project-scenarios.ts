@@ -198,8 +198,12 @@ function withoutRetired(before: Options, now: unknown, isGone: (name: string) =>
   );
 }
 
-/** Whether a changed option cannot weaken a test: a new system or disk, a longer list, or another login. */
+/** The options that supply a version's software, and upgrade to it. The candidate's files may not work with the baseline's. */
+const SOFTWARE = /^(controller|containerImages|folders|environment|upgrade)$/;
+
+/** Whether a changed option cannot weaken a test: other software, a new system or disk, a longer list, or another login. */
 function isTrusted({ path, before, after }: ChangedKey): boolean {
+  if (SOFTWARE.test(String(path[0]))) return true;
   // A longer list here would hide a restart policy that the same change removes, or a whole node.
   if (path[0] === 'operatorStarts' || path[0] === 'heldBack') return false;
   // The candidate's playbook needs its own devices. Only another size could hide something.

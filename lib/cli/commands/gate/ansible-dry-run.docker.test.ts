@@ -59,6 +59,17 @@ test('the dry run names an upgrade without its command', async () => {
   expect(stdout).toContain('a change of `controller` is an upgrade');
 });
 
+test("the candidate is not also tested with the baseline's software", async () => {
+  const { status, stderr, stdout } = await dryRun({
+    'blackstart.yaml': projectFile(
+      'controller: { requirements: requirements.txt }\n    upgrade: sh tool "$@"',
+    ),
+    'requirements.txt': '--no-index',
+  });
+  expect(status, stderr).toBe(0);
+  expect(stdout).toContain('samples: one of each fault of blackout, and more');
+});
+
 test('both dry runs name a missing image', async () => {
   const change = { 'blackstart.yaml': projectFile('containerImages: [example.com/absent/*:2]') };
   const message = "expected an image example.com/absent/*:2 in this host's Docker";
