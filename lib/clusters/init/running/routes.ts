@@ -26,7 +26,7 @@ const FAILS_OVER_WITHIN_MS = 8_000;
  * requests, its container sends large packets on to one of them, and that of a server does not.
  */
 export async function traceRoutes(options: RouteOptions, links: readonly Link[]): Promise<Routes> {
-  const { listeners, logins, candidates, clock, signal } = options;
+  const { listeners, logins, candidates, signal } = options;
   const routes = new Map<Listener, readonly Listener[]>();
   const isStatusPage = ({ id }: Listener): boolean => {
     const own = listeners.filter((one) => one.id === id && !isStateless(one));
@@ -58,12 +58,11 @@ export async function traceRoutes(options: RouteOptions, links: readonly Link[])
       first.some(({ spoken, port }) => spoken === one.spoken && port === one.port) &&
       ![...routes].flat(2).includes(one) &&
       listeners.every(({ id, spoken }) => id !== one.id || spoken === one.spoken);
-    let foundAt = clock.now();
-    while (listeners.some(isSpare) && clock.now() - foundAt < FAILS_OVER_WITHIN_MS) {
+    while (listeners.some(isSpare)) {
       const known = routes.get(proxy) ?? [];
       const more = await reachedFrom(proxy, known, options);
+      if (more.length === 0) break;
       routes.set(proxy, [...known, ...more]);
-      if (more.length > 0) foundAt = clock.now();
     }
   }
   return routes;
@@ -97,6 +96,8 @@ export async function reachedFrom(
     all.flatMap((one) => addressesOf(one).map((address) => ({ address, port: one.port })));
   // Enough for a proxy that chooses at random, or by weight.
   const length = Math.min(8 * others.length, 40);
+  const send = () =>
+    Promise.allSettled(Array.from({ length }, (_, number) => sendLarge(proxy, number, options)));
   const reached = await inspector.trace(
     {
       from: proxy.id,
@@ -105,9 +106,14 @@ export async function reachedFrom(
       leastBytes: PADDING.length / 2,
     },
     async () => {
-      const requests = Array.from({ length }, (_, number) => sendLarge(proxy, number, options));
-      await Promise.allSettled(requests);
-      await clock.sleep(blocked.length > 0 ? 1_000 : 50, signal);
+      // The block must have no pause, because one good health check would undo the proxy's count.
+      const failedOverAt = clock.now() + FAILS_OVER_WITHIN_MS;
+      while (blocked.length > 0 && clock.now() < failedOverAt) {
+        await send();
+        await clock.sleep(1_000, signal);
+      }
+      await send();
+      await clock.sleep(50, signal);
     },
   );
   // A health check with TLS sends large packets too, but only a few.
