@@ -39,8 +39,8 @@ test.for(examples.filter(({ kind }) => kind === 'fragment'))(
 );
 
 test.for([
-  ['docs/systems/control-plane.md', controlPlane()],
-  ['docs/systems/openstack.md', controlPlane({ services: 'all' })],
+  ['docs/reference/systems/control-plane.md', controlPlane()],
+  ['docs/reference/systems/openstack.md', controlPlane({ services: 'all' })],
 ] as const)('%s gives the memory that the preflight requires', ([page, topology]) => {
   expect(read(page)).toContain(`${needsOf(topology).memoryMiB.toLocaleString('en')} MiB`);
 });

@@ -1,5 +1,5 @@
 # Copy to .github/workflows/chaos.yml, and replace `production` with your folder of configuration files.
-# docs/ci/README.md explains each job.
+# docs/guides/ci.md explains each job.
 name: chaos
 
 on:
@@ -15,7 +15,7 @@ permissions:
   contents: read
 
 env:
-  # Where npm gets Blackstart. For a private repository, see docs/ci/README.md in Blackstart's folder.
+  # Where npm gets Blackstart. For a private repository, see docs/guides/ci.md in Blackstart's folder.
   BLACKSTART_SOURCE: "" # TODO: Blackstart's git URL as git+URL#COMMIT, or its tarball in this repository as ./PATH
 
 jobs:

@@ -1,9 +1,9 @@
 # Copy to .gitlab-ci.yml, and replace `production` with your folder of configuration files.
-# docs/ci/README.md explains each job.
+# docs/guides/ci.md explains each job.
 stages: [chaos, trend]
 
 variables:
-  # Where npm gets Blackstart. For a private repository, see docs/ci/README.md in Blackstart's folder.
+  # Where npm gets Blackstart. For a private repository, see docs/guides/ci.md in Blackstart's folder.
   BLACKSTART_SOURCE: "" # TODO: Blackstart's git URL as git+URL#COMMIT, or its tarball in this repository as ./PATH
 
 # Use a runner with the shell executor, on a Linux machine with Docker and Node 26 or later.

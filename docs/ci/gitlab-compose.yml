@@ -7,7 +7,7 @@
 variables:
   # The folder with blackstart.yaml. Blackstart does not get this variable, because your files may have their own.
   PROJECT: "."
-  # Where npm gets Blackstart. For a private repository, see docs/ci/README.md in Blackstart's folder.
+  # Where npm gets Blackstart. For a private repository, see docs/guides/ci.md in Blackstart's folder.
   BLACKSTART_SOURCE: "" # TODO: Blackstart's git URL as git+URL#COMMIT, or its tarball in this repository as ./PATH
 
 .blackstart:

@@ -301,7 +301,7 @@ test('on GitLab, a merge request reads the nightly baselines, and writes only it
 });
 
 test('the exit codes that it documents match the command line', () => {
-  const page = readFileSync(join(packageFolder, 'docs', 'ci', 'README.md'), 'utf8');
+  const page = readFileSync(join(packageFolder, 'docs/guides/ci.md'), 'utf8');
   const codes = [...page.matchAll(/^\| (\d+) \|/gm)].map(([, code]) => Number(code));
   expect(codes).toEqual([...new Set(Object.values(gateExitCodes)), 64].toSorted((a, b) => a - b));
 });

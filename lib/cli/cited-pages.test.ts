@@ -11,7 +11,7 @@ import { runInProcess } from './testing/run-in-process.ts';
 // global-install.docker.test.ts looks for them in the installed package.
 test('every page that the code cites exists', () => {
   const pages = citedPages();
-  expect(pages).toContain('docs/compose.md');
+  expect(pages).toContain('docs/guides/compose.md');
   expect(pages.filter((page) => !existsSync(join(packageFolder, page)))).toEqual([]);
 });
 
@@ -32,17 +32,17 @@ test('a copy beside Docker cites the pages on the user’s host', async () => {
     cwd: temporaryFolder(),
     env: { [USERS_PACKAGE]: '/Users/me/blackstart' },
   });
-  expect(stderr).toContain('next: /Users/me/blackstart/docs/scenarios.md ');
+  expect(stderr).toContain('next: /Users/me/blackstart/docs/guides/scenarios.md ');
 });
 
 test('any printed line gets the full path of a page, but the user’s own paths stay', () => {
   const own =
-    'docs/gate.md docs/mine.yml a/docs/hosts.md docs/hosts.md.old docs/ci/a.yml fixtures/a';
+    'docs/guides/gate-configuration.md docs/mine.yml a/docs/guides/hosts.md docs/guides/hosts.md.old docs/ci/a.yml fixtures/a';
   const program = `import { filterConsoleOutput } from '${import.meta.resolve('./terminal/printable.ts')}';
     filterConsoleOutput();
-    console.log('${own} (docs/hosts.md#company-networks).');`;
+    console.log('${own} (docs/guides/hosts.md#company-networks).');`;
   const output = execaSync(process.execPath, ['--input-type=module', '-e', program], {
-    cwd: temporaryFolder({ 'docs/gate.md': '' }),
+    cwd: temporaryFolder({ 'docs/guides/gate-configuration.md': '' }),
   }).stdout;
-  expect(output).toBe(`${own} (${packageFolder}/docs/hosts.md#company-networks).`);
+  expect(output).toBe(`${own} (${packageFolder}/docs/guides/hosts.md#company-networks).`);
 });

@@ -54,7 +54,11 @@ describe('wrong usage exits with 64 and one message that names the value and the
       ['judge', 'x', 'y', '--format', 'junit'],
       ['found 2', '--json'],
     ],
-    ['a scenario file that is not there', ['run', 'none.yaml'], ['none.yaml', 'docs/scenarios.md']],
+    [
+      'a scenario file that is not there',
+      ['run', 'none.yaml'],
+      ['none.yaml', 'docs/guides/scenarios.md'],
+    ],
     [
       'an unknown scenario to export',
       ['scenario', 'export', 'nope'],

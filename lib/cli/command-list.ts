@@ -44,7 +44,8 @@ const SET_UP = 'Set up and maintain:';
 const groups: Readonly<Record<string, Readonly<Record<string, CommandEntry>>>> = {
   'Run scenarios:': {
     init: {
-      description: 'find the clusters in your own project and write blackstart.yaml (docs/init.md)',
+      description:
+        'find the clusters in your own project and write blackstart.yaml (docs/reference/init.md)',
       load: async () => (await import('./commands/run/init.ts')).initCommand(),
     },
     list: {
@@ -56,7 +57,8 @@ const groups: Readonly<Record<string, Readonly<Record<string, CommandEntry>>>> =
       load: async (exit) => (await import('./commands/run/run.ts')).runCommand(exit),
     },
     scenario: {
-      description: 'write a built-in scenario or a manual session to a file (docs/scenarios.md)',
+      description:
+        'write a built-in scenario or a manual session to a file (docs/guides/scenarios.md)',
       load: async () => (await import('./commands/run/scenario.ts')).scenarioCommand(),
     },
   },
@@ -71,7 +73,7 @@ const groups: Readonly<Record<string, Readonly<Record<string, CommandEntry>>>> =
     },
     compare: {
       description:
-        'run the same faults on several topologies, and make one table (docs/compare.md)',
+        'run the same faults on several topologies, and make one table (docs/guides/compare.md)',
       load: async (exit) =>
         (await import('./commands/experiments/compare.ts')).compareCommand(exit),
     },
@@ -81,11 +83,12 @@ const groups: Readonly<Record<string, Readonly<Record<string, CommandEntry>>>> =
   },
   'Inject faults by hand:': {
     up: {
-      description: 'start a cluster to inject faults by hand (docs/by-hand.md)',
+      description: 'start a cluster to inject faults by hand (docs/guides/by-hand.md)',
       load: async () => (await import('./commands/cluster/up.ts')).upCommand(),
     },
     attach: {
-      description: 'attach to a running Compose project to inject faults by hand (docs/attach.md)',
+      description:
+        'attach to a running Compose project to inject faults by hand (docs/guides/attach.md)',
       load: async () => (await import('./commands/cluster/attach.ts')).attachCommand(),
     },
     status: {
@@ -102,7 +105,7 @@ const groups: Readonly<Record<string, Readonly<Record<string, CommandEntry>>>> =
     },
     step: {
       description:
-        'run a command, start or stop a service, or wait, and record it (docs/runbooks.md)',
+        'run a command, start or stop a service, or wait, and record it (docs/guides/runbooks.md)',
       load: async (exit, _, argv) =>
         (await import('./commands/cluster/step.ts')).stepCommand(exit, argv),
     },
@@ -159,7 +162,8 @@ const groups: Readonly<Record<string, Readonly<Record<string, CommandEntry>>>> =
       load: async (exit) => (await import('./commands/results/judge.ts')).judgeCommand(exit),
     },
     merge: {
-      description: 'make one verdict of the shards that ran on several hosts (docs/shards.md)',
+      description:
+        'make one verdict of the shards that ran on several hosts (docs/guides/shards.md)',
       load: async (exit) => (await import('./commands/results/merge.ts')).mergeCommand(exit),
     },
     trend: {
@@ -185,7 +189,7 @@ const groups: Readonly<Record<string, Readonly<Record<string, CommandEntry>>>> =
       load: async (exit) => (await import('./commands/setup/clean.ts')).cleanCommand(exit),
     },
     mcp: {
-      description: 'serve Blackstart to AI assistants and other MCP clients (docs/mcp.md)',
+      description: 'serve Blackstart to AI assistants and other MCP clients (docs/guides/mcp.md)',
       load: async () => (await import('./commands/setup/mcp.ts')).mcpCommand(),
     },
     [COMPLETION]: {

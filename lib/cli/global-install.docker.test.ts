@@ -31,10 +31,11 @@ afterAll(() => rmSync(home, { recursive: true, force: true }));
 
 const page = (name: string): string => readFileSync(join(packageFolder, 'docs', name), 'utf8');
 
-/** The command for a source in the table of docs/install.md. */
+/** The command for a source in the table of docs/reference/installation.md. */
 function documented(source: string, url: string = GIT_URL): string {
   const [, command = 'false'] =
-    new RegExp(`^\\| ${source}.* \\| \`(.*)\` \\|$`, 'm').exec(page('install.md')) ?? [];
+    new RegExp(`^\\| ${source}.* \\| \`(.*)\` \\|$`, 'm').exec(page('reference/installation.md')) ??
+    [];
   return command.replace('$URL', url);
 }
 
@@ -50,7 +51,7 @@ function expectToWork(env: Variables, url: string | undefined): void {
     `(commit ${published.commit.slice(0, 12)})`,
   );
   const { output } = inShell(cwd, 'blackstart run none.yaml --dry-run', env);
-  const [, installed = 'none'] = /next: (\S+)\/docs\/scenarios\.md/.exec(output) ?? [];
+  const [, installed = 'none'] = /next: (\S+)\/docs\/guides\/scenarios\.md/.exec(output) ?? [];
   expect(
     citedPages().filter((cited) => !existsSync(join(installed, cited))),
     output,
@@ -72,12 +73,12 @@ test.for([11, 12])('npm %i installs the command from a checkout', (npm) => {
 });
 
 // The command for a git URL also installs a tarball, so one npm is enough here.
-test('npm installs it from the tarball, and the snippet of docs/mcp.md starts its server', async () => {
+test('npm installs it from the tarball, and the snippet of docs/guides/mcp.md starts its server', async () => {
   const env = { ...userEnv, ...newUser(11) };
   outputOf(checkout, documented('the tarball'), env);
   expectToWork(env, GIT_URL);
 
-  const [, snippet = ''] = /```json\n(.*?)```/s.exec(page('mcp.md')) ?? [];
+  const [, snippet = ''] = /```json\n(.*?)```/s.exec(page('guides/mcp.md')) ?? [];
   const { command, args } = JSON.parse(snippet).mcpServers.blackstart;
   const client = new Client({ name: 'test', version: '1' });
   onTestFinished(() => client.close());

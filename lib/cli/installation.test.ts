@@ -19,7 +19,7 @@ test('no text suggests a command that could download an unrelated package', () =
     ],
     { cwd: packageFolder, exclude: ['**/*.test.ts', 'fixtures/released/**'] },
   );
-  expect(files).toContain('docs/install.md');
+  expect(files).toContain('docs/reference/installation.md');
   const found = files.flatMap((file) =>
     (readFileSync(join(packageFolder, file), 'utf8').match(DOWNLOADS) ?? []).map(
       (line) => `${file}: ${line}`,

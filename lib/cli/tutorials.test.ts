@@ -16,12 +16,12 @@ test('tutorials.page.test.ts runs every tutorial', () => {
 test('the scenario in the README has ten lines, and is the one that the first tutorial runs', () => {
   const [, scenario = ''] = /```yaml\n(.*?)\n```/s.exec(read('README.md')) ?? [];
   expect(scenario.split('\n')).toHaveLength(10);
-  expect(read('docs/tutorials/first-scenario.md')).toContain(`<<'EOF'\n${scenario}\nEOF`);
+  expect(read('docs/start/write-a-scenario.md')).toContain(`<<'EOF'\n${scenario}\nEOF`);
 });
 
 test('the incidents load as a folder, and the tutorial links to each', async () => {
   const scenarios = await namedScenarios([join(packageFolder, 'docs', 'incidents')], undefined);
-  const page = read('docs/tutorials/reproduce-an-incident.md');
+  const page = read('docs/start/reproduce-an-incident.md');
   expect(scenarios).toHaveLength(3);
   for (const { name } of scenarios) expect(page).toContain(`(../incidents/${name}.yaml)`);
 });

@@ -12,7 +12,7 @@ export const USERS_PACKAGE = 'BLACKSTART_USERS_PACKAGE';
 export const CITED =
   /(?<![\w./\\=-])(?:docs\/(?:[\w/-]+\.(?:md|schema\.json)|ci)|fixtures\/(?:mutations)?)(?![\w/$-]|\.\w)/g;
 
-/** The full path of a page such as `docs/compose.md`, wherever Blackstart is installed. */
+/** The full path of a page such as `docs/guides/compose.md`, wherever Blackstart is installed. */
 const pagePath = (page: string): string =>
   join(process.env[USERS_PACKAGE] ?? packageFolder, page).replaceAll('\\', '/');
 

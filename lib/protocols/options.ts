@@ -66,7 +66,7 @@ export const commonOptions = {
     .boolean()
     .exactOptional()
     .describe(
-      'Set it if the system may lose its data (docs/data.md). Default: false, so it is a store, whatever its servers are set to.',
+      'Set it if the system may lose its data (docs/guides/data.md). Default: false, so it is a store, whatever its servers are set to.',
     ),
 };
 
@@ -89,7 +89,7 @@ export const wireOptions = {
     .boolean()
     .exactOptional()
     .describe(
-      'Set it if the server runs only on the node with the virtual IP in `through` (docs/fencing.md). Default: false.',
+      'Set it if the server runs only on the node with the virtual IP in `through` (docs/guides/fencing.md). Default: false.',
     ),
   tls: tls.exactOptional().describe('Set it if clients use TLS. Default: no TLS.'),
 };
@@ -149,6 +149,6 @@ export function referencesIn(name: string, given: Template): readonly Reference[
   if (!hasSecret) return found;
   throw new UsageError(
     `expected a reference such as $VARIABLE in ${name}; a secret itself would be stored with each run`,
-    { hint: 'docs/deployment.md shows how to refer to credentials.' },
+    { hint: 'docs/reference/deployment.md shows how to refer to credentials.' },
   );
 }

@@ -73,7 +73,9 @@ const unknown = z.object({
 });
 
 const measured = {
-  measure: z.string().describe('Name of the measure, for example rto.all: docs/measures.md.'),
+  measure: z
+    .string()
+    .describe('Name of the measure, for example rto.all: docs/reference/measures.md.'),
   unit: unit.describe('Unit of values, limits and resolutions: ms, count or percent.'),
 };
 
@@ -209,7 +211,7 @@ export const resultsSchema = z
       })
       .describe('What was started.'),
     workloads: z.array(workload).describe('The load that ran against each system.'),
-    verdict: verdictKind.describe('The verdict of the run: docs/concepts.md.'),
+    verdict: verdictKind.describe('The verdict of the run: docs/reference/glossary.md.'),
     because: z.string().describe('Why, in one sentence.'),
     hint: z
       .string()

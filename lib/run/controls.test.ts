@@ -56,6 +56,6 @@ test('the page matches this table, with the measures that the suites require', a
     .filter(isOfScenario)
     .map(async (cell) => [cell.scenario, await expectedOf(cell)] as const);
   await expect(controlsPage(controls, new Map(await Promise.all(listed)))).toMatchFileSnapshot(
-    join(packageFolder, 'docs', 'maintainers', 'controls.md'),
+    join(packageFolder, 'docs/maintainers/controls.md'),
   );
 });

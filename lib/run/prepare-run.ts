@@ -202,7 +202,7 @@ async function prepareHost(
   if (lacking.length > 0) {
     const remedies = lacking.map(({ remedy }) => remedy);
     if (lackingFor(needsOf(topology)).length === 0)
-      remedies.unshift(`${SMALLER_DATA} docs/data.md says what the data needs.`);
+      remedies.unshift(`${SMALLER_DATA} docs/guides/data.md says what the data needs.`);
     throw new HarnessError(
       'PREFLIGHT',
       `this host can't run ${topology.name}: ${lacking.map(({ name, found }) => `${name}: ${found}`).join('; ')}`,

@@ -78,11 +78,11 @@ export const heldUpByHost = (report: AnyReport, mustFail?: readonly string[]): s
 /** A user's own Compose project, started as it is on machines that can lose power. */
 export const compose = deploymentTopology(composeDeployment, isBuiltIn);
 
-/** The settings of the topology `compose`; see docs/scenario-settings.md. */
+/** The settings of the topology `compose`; see docs/reference/scenario-settings.md. */
 export type ComposeOptions = Parameters<typeof composeDeployment.read>[0] & CommonOptions;
 
 /** A user's own Ansible playbook, run as it is on machines that can lose power. It needs Docker to read the inventory. */
 export const ansible = deploymentTopology(ansibleDeployment, isBuiltIn);
 
-/** The settings of the topology `ansible`; see docs/scenario-settings.md. */
+/** The settings of the topology `ansible`; see docs/reference/scenario-settings.md. */
 export type AnsibleOptions = Parameters<typeof ansibleDeployment.read>[0] & CommonOptions;

@@ -9,14 +9,14 @@ import { withUpgrades } from './selection/with-versions.ts';
 
 const HEAD = `# Tested versions
 
-This table is generated from the suites. For each [version](versions.md), it counts the tested scenarios that run that
+This table is generated from the suites. For each [version](../guides/versions.md), it counts the tested scenarios that run that
 version, either from their start or after an upgrade. The last column says whether the version has
-[predicted recovery times and outage phases](advise.md). It applies only to systems for which Blackstart makes predictions.
+[predicted recovery times and outage phases](../guides/advise.md). It applies only to systems for which Blackstart makes predictions.
 
 | image | \`version\` | what that is | scenarios | for example | predictions and phases |
 | --- | --- | --- | --- | --- | --- |`;
 
-test('a test runs every version, and docs/tested-versions.md lists them', {
+test('a test runs every version, and docs/reference/tested-versions.md lists them', {
   timeout: 120_000,
 }, async () => {
   const files = globSync('suites/*/*.test.ts', {
@@ -47,6 +47,6 @@ test('a test runs every version, and docs/tested-versions.md lists them', {
       }),
     );
   await expect(`${[HEAD, ...rows].join('\n')}\n`).toMatchFileSnapshot(
-    join(packageFolder, 'docs', 'tested-versions.md'),
+    join(packageFolder, 'docs/reference/tested-versions.md'),
   );
 });

@@ -21,7 +21,9 @@ export function checkEvent(
   entry: string,
 ): void {
   const refuse = (message: string): never => {
-    throw new UsageError(`${entry}: ${message}`, { hint: 'docs/scenarios.md describes events.' });
+    throw new UsageError(`${entry}: ${message}`, {
+      hint: 'docs/guides/scenarios.md describes events.',
+    });
   };
   if (event === undefined) {
     if (target.selection.select === 'event')

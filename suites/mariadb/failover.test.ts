@@ -27,7 +27,7 @@ test(
 
 /**
  * If a replica lacks the last transaction, MHA applies it there as a client. That commit waits for a
- * replica of its own, until rpl_semi_sync_master_timeout ends after 10 s (docs/systems/mariadb.md).
+ * replica of its own, until rpl_semi_sync_master_timeout ends after 10 s (docs/reference/systems/mariadb.md).
  */
 function aReplicaWasBehind(report: Report): Outcome | undefined {
   const signs = [/Need to get diffs from the latest slave/, /Timeout waiting for reply of binlog/];

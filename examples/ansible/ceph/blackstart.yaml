@@ -1,4 +1,4 @@
-# Chaos tests for this Ansible project. docs/protocols/ceph.md in the package blackstart explains the settings.
+# Chaos tests for this Ansible project. docs/reference/protocols/ceph.md in the package blackstart explains the settings.
 topology:
   ansible:
     playbooks: [site.yml]

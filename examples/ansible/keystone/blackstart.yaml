@@ -1,4 +1,4 @@
-# Chaos tests for this Ansible project. docs/protocols/openstack.md in the package blackstart explains the settings.
+# Chaos tests for this Ansible project. docs/reference/protocols/openstack.md in the package blackstart explains the settings.
 #   blackstart run                           runs every scenario
 #   blackstart gate --baseline origin/main   compares the work tree with a revision, and tests its rollout
 topology:

@@ -1,4 +1,4 @@
-# The tests of blackstart.yaml, with client.py as the load. docs/compose-client.md in the package blackstart explains it.
+# The tests of blackstart.yaml, with client.py as the load. docs/guides/compose-client.md in the package blackstart explains it.
 #   blackstart run own-client.yaml
 topology:
   compose:

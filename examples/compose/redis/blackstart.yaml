@@ -1,4 +1,4 @@
-# Chaos tests for this Compose project. docs/compose.md in the package blackstart explains the settings.
+# Chaos tests for this Compose project. docs/guides/compose.md in the package blackstart explains the settings.
 #   blackstart run                           runs every scenario
 #   blackstart gate --baseline origin/main   compares the work tree with a revision
 topology:

@@ -1,4 +1,4 @@
-# Chaos tests for this Compose project. docs/compose.md in the package blackstart explains the settings.
+# Chaos tests for this Compose project. docs/guides/compose.md in the package blackstart explains the settings.
 topology:
   compose:
     files: [compose.yaml]

@@ -22,5 +22,5 @@ export interface ContinueFlags {
 export const continueOption = (): Option =>
   new Option(
     '--continue',
-    'go on from the disks of a failed provisioning (docs/ansible-stages.md)',
+    'go on from the disks of a failed provisioning (docs/guides/ansible-stages.md)',
   );

@@ -9,7 +9,7 @@ export type { ShardFlags };
 /** Adds the options that divide a command's work among hosts. */
 export const withShardOptions = (command: Command): Command =>
   command
-    .optionsGroup('On many hosts (docs/shards.md):')
+    .optionsGroup('On many hosts (docs/guides/shards.md):')
     .addOption(
       new Option(
         '--shard <index/count>',

@@ -14,7 +14,7 @@ export function withVersionOptions(command: Command, arm?: 'baseline' | 'candida
   return command
     .option(
       `--${prefix}version <[system=]version>`,
-      `${whose}this version of the product, such as 11.8 or galera=11.8 (docs/versions.md)`,
+      `${whose}this version of the product, such as 11.8 or galera=11.8 (docs/guides/versions.md)`,
       parseChoice,
     )
     .option(

@@ -48,14 +48,16 @@ export function dryRunOf(
 }
 
 const ownFiles = (manual: readonly YamlExample[]): Record<string, Record<string, string>> => ({
-  'docs/systems/mariadb.md': { 'our-settings/ours.cnf': '[mysqld]\nmax_connections = 500\n' },
-  'docs/systems/pacemaker.md': Object.fromEntries(
+  'docs/reference/systems/mariadb.md': {
+    'our-settings/ours.cnf': '[mysqld]\nmax_connections = 500\n',
+  },
+  'docs/reference/systems/pacemaker.md': Object.fromEntries(
     globSync('*', { cwd: fixtureFolder('pacemaker') }).map((name) => [
       `today/${name}`,
       readFileSync(join(fixtureFolder('pacemaker'), name), 'utf8'),
     ]),
   ),
-  'docs/compare.md': {
+  'docs/guides/compare.md': {
     'flush-2/flush.cnf': '[mysqld]\ninnodb_flush_log_at_trx_commit = 2\n',
     'deploy/blackstart.yaml': manual.find(({ page }) => page === 'README.md')?.text ?? '',
   },

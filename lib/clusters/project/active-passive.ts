@@ -72,7 +72,7 @@ function virtualIpOf({ name, entries: [entry] }: Members, { preloadMiB }: System
   if (entry?.aliases.length === 0 && preloadMiB === undefined) return entry;
   throw new UsageError(
     `in the systems, ${name}: expected a virtual IP in \`through\` and no \`preloadMiB\`, because it has \`activePassive\``,
-    { hint: 'docs/fencing.md has an example.' },
+    { hint: 'docs/guides/fencing.md has an example.' },
   );
 }
 

@@ -28,7 +28,7 @@ function unknownProtocol(system: unknown): string {
       ?.name;
   const advice =
     meant === undefined
-      ? `any other product needs \`protocol: ${ownClient.name}\` and your own client (docs/compose-client.md)`
+      ? `any other product needs \`protocol: ${ownClient.name}\` and your own client (docs/guides/compose-client.md)`
       : `did you mean '${meant}'?`;
   const found = given === undefined ? 'none' : `'${revealInvisible(given)}'`;
   return `expected a protocol (${known.join(', ')}), found ${found}; ${advice}`;
@@ -50,7 +50,7 @@ export const commonOptions = ({ page }: Wording) =>
     afterUp: file
       .exactOptional()
       .describe(
-        'Only for Compose: a shell script that forms the clusters (docs/init.md). Default: no script.',
+        'Only for Compose: a shell script that forms the clusters (docs/reference/init.md). Default: no script.',
       ),
     operatorStarts: names
       .exactOptional()
@@ -60,12 +60,12 @@ export const commonOptions = ({ page }: Wording) =>
     heldBack: names
       .exactOptional()
       .describe(
-        'Compose services or Ansible hosts that do not start until a `join` step names them (docs/members.md). Default: nothing is held back.',
+        'Compose services or Ansible hosts that do not start until a `join` step names them (docs/guides/members.md). Default: nothing is held back.',
       ),
     bmcs: bmcsOption
       .exactOptional()
       .describe(
-        'The BMC of each machine, or of `all`, for fencing by IPMI (docs/fencing.md). Default: no BMCs.',
+        'The BMC of each machine, or of `all`, for fencing by IPMI (docs/guides/fencing.md). Default: no BMCs.',
       ),
     startWithin: duration
       .exactOptional()

@@ -230,7 +230,7 @@ function rejectHostSpecific(what: string, hostSpecific: readonly SettingToReplac
   throw new UsageError(
     `${what}: ${hostSpecific.length} lines set values that the harness must set:\n${hostSpecific.map((one) => `  ${sets(one)}`).join('\n')}`,
     {
-      hint: 'Leave them out, or use the values from fixtures/. For host-specific settings, see docs/gate-files.md.',
+      hint: 'Leave them out, or use the values from fixtures/. For host-specific settings, see docs/reference/gate-files.md.',
     },
   );
 }
@@ -240,7 +240,7 @@ function assertRequired(what: string, { files }: Layer): void {
     for (const { line, text: wanted, why } of kind.required ?? []) {
       if (line.test(text)) continue;
       throw new UsageError(`${what}: ${system}/${name} has no line '${wanted}': ${why}`, {
-        hint: 'Start from the file of this name in fixtures/. For host-specific settings, see docs/gate-files.md.',
+        hint: 'Start from the file of this name in fixtures/. For host-specific settings, see docs/reference/gate-files.md.',
       });
     }
   }
@@ -252,5 +252,5 @@ const maskedValue = ({ key, value }: HostSpecificSetting): string =>
 
 const hintFor = ({ key, scenarioValues }: SettingToReplace): string =>
   scenarioValues.length === 0
-    ? `Leave ${key} out: every machine gets its own. For host-specific settings, see docs/gate-files.md.`
-    : `Leave ${key} out, or use the value from fixtures/: ${scenarioValues.join(' or ')}. For host-specific settings, see docs/gate-files.md.`;
+    ? `Leave ${key} out: every machine gets its own. For host-specific settings, see docs/reference/gate-files.md.`
+    : `Leave ${key} out, or use the value from fixtures/: ${scenarioValues.join(' or ')}. For host-specific settings, see docs/reference/gate-files.md.`;

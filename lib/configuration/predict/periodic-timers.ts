@@ -51,7 +51,7 @@ export function awaitedTimers({ schedule, topology }: Scenario): readonly System
   );
   if (problems.length === 0) return seen;
   throw new UsageError(problems.join('\n'), {
-    hint: `With these files, ${topology.name} has these timers: ${names.join(', ') || 'none'} (docs/sweep.md).`,
+    hint: `With these files, ${topology.name} has these timers: ${names.join(', ') || 'none'} (docs/guides/sweep.md).`,
   });
 }
 

@@ -5,7 +5,7 @@ import { packageFolder } from '../../core/package-folder.ts';
 import { filesOf, ownFiles } from '../files.ts';
 import { filesPage } from './files-page.ts';
 
-test('docs/gate-files.md matches how deployed files are read', async () => {
+test('docs/reference/gate-files.md matches how deployed files are read', async () => {
   const own = ownFiles({
     name: 's',
     title: 's',
@@ -16,5 +16,5 @@ test('docs/gate-files.md matches how deployed files are read', async () => {
   });
   const page = filesPage((system) => filesOf(own, system));
   expect(page, 'a name that no system knows').not.toContain('| unknown |');
-  await expect(page).toMatchFileSnapshot(join(packageFolder, 'docs', 'gate-files.md'));
+  await expect(page).toMatchFileSnapshot(join(packageFolder, 'docs/reference/gate-files.md'));
 });

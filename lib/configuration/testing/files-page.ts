@@ -12,7 +12,7 @@ import { readLayer } from '../read/read-layer.ts';
 const HEAD = `# Your configuration files
 
 This page lists the configuration files that Blackstart recognizes, and the lines that it replaces for a run. It applies
-to [the gate](gate.md#which-files), and to \`--config\` of \`run\` and \`up\`. The page is generated from the code, and a test
+to [the gate](../guides/gate-configuration.md#which-files), and to \`--config\` of \`run\` and \`up\`. The page is generated from the code, and a test
 keeps it up to date.
 
 ## Recognized file names
@@ -23,7 +23,7 @@ A file is recognized in any of these places:
 - below an \`etc\` folder in that folder
 - in a folder named after the system
 
-Included files are read too. For [a custom product](../examples/etcd/README.md), the file names in its
+Included files are read too. For [a custom product](../../examples/etcd/README.md), the file names in its
 \`config\` folder are recognized. In the table, \`edge\` is the load balancer.
 `;
 
@@ -37,7 +37,7 @@ example is the format of nginx's \`access_log\`.
 const HOST_SPECIFIC = `## Host-specific lines
 
 The machines of a run have their own addresses, names, logins and folders. Blackstart therefore replaces such lines in
-your files, or leaves them out. A change to such a line is [not judged](gate.md#every-difference-is-judged). But the gate
+your files, or leaves them out. A change to such a line is [not judged](../guides/gate-configuration.md#every-difference-is-judged). But the gate
 fails the change if it makes a product unreachable from other machines, or if it moves data from the disk into memory.
 
 Some other changes are applied in the runs but are still not judged, because their risk depends on your data or logins:
@@ -89,7 +89,7 @@ const NAMES = [
 ];
 
 /**
- * docs/gate-files.md: the system for each file name, and how fixtures/site is translated.
+ * docs/reference/gate-files.md: the system for each file name, and how fixtures/site is translated.
  *
  * @param own the files of a scenario that has every system
  */

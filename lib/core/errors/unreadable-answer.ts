@@ -43,7 +43,7 @@ export class UnreadableError extends HarnessError {
 export const UNREADABLE_ANSWER = 'UNREADABLE_ANSWER';
 
 const UNREADABLE_HINT =
-  'Blackstart may not support this version, so the run says nothing about the cluster. Use a version from docs/tested-versions.md, and please report this message (see docs/errors.md).';
+  'Blackstart may not support this version, so the run says nothing about the cluster. Use a version from docs/reference/tested-versions.md, and please report this message (see docs/guides/errors.md).';
 
 /** Parses a complete answer. Whatever the parser throws becomes an `UnreadableAnswer`. */
 export function parseAnswer<Answer, T>(

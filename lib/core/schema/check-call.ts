@@ -15,7 +15,7 @@ interface Call {
 }
 
 const HINT =
-  'Node does not check types; `tsc` does (docs/typescript.md). docs/scenario-settings.md lists the settings.';
+  'Node does not check types; `tsc` does (docs/guides/typescript.md). docs/reference/scenario-settings.md lists the settings.';
 
 /**
  * Checks the options that a program gives to a function, because Node runs TypeScript without checking its

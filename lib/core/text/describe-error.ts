@@ -13,7 +13,7 @@ export interface ErrorDescription {
   readonly stack?: string;
 }
 
-const BUG = 'This is a bug in Blackstart; please report it (see docs/errors.md).';
+const BUG = 'This is a bug in Blackstart; please report it (see docs/guides/errors.md).';
 const MAX_STACK_LINE_LENGTH = 1_000;
 
 /**

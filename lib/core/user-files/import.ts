@@ -88,7 +88,7 @@ function notFound(thrown: unknown) {
     hint: name.startsWith('/')
       ? "Correct the path and include the file extension, as in './own.ts'."
       : process.env['BLACKSTART_BESIDE'] === 'copy'
-        ? 'Docker is on another host, which gets no node_modules. Import only blackstart and your own files (docs/hosts.md).'
+        ? 'Docker is on another host, which gets no node_modules. Import only blackstart and your own files (docs/guides/hosts.md).'
         : 'Correct its name, or add the package to the dependencies of your project.',
   };
 }

@@ -43,9 +43,9 @@ export function describeAccepted(differences: readonly Difference[]): string {
 
 /** The next step for a change that our own clusters cannot run. */
 export const RUN_IT_AS_IT_IS =
-  'To run the change as it is, gate your own project: blackstart init (docs/init.md).';
+  'To run the change as it is, gate your own project: blackstart init (docs/reference/init.md).';
 
 export const REVIEW_AND_ACCEPT = 'Review what is not judged, and add --accept.';
 
 /** The next step for a difference that no run of a deployment can show. */
-export const NEXT_NOT_JUDGED = `${REVIEW_AND_ACCEPT} docs/gate-project.md says what a run leaves out.`;
+export const NEXT_NOT_JUDGED = `${REVIEW_AND_ACCEPT} docs/guides/gate.md says what a run leaves out.`;

@@ -81,7 +81,7 @@ const shared = {
     })
     .optional()
     .describe(
-      'Scenario options to change (docs/scenario-settings.md), instead of a `files` folder. Use it for what no product file sets: policies, clients, the number of machines.',
+      'Scenario options to change (docs/reference/scenario-settings.md), instead of a `files` folder. Use it for what no product file sets: policies, clients, the number of machines.',
     ),
 };
 
@@ -99,7 +99,7 @@ const mutationSchema = z
           'For a change that slows recovery: the changed setting, which `advise` should name.',
         ),
       caughtBy: names.describe(
-        'Measures from docs/measures.md, or `does not start`, `does not form` or `rollout`. At least one must show the regression.',
+        'Measures from docs/reference/measures.md, or `does not start`, `does not form` or `rollout`. At least one must show the regression.',
       ),
       ...shared,
     }),

@@ -57,13 +57,13 @@ test('docs/mutation.schema.json is the schema that mutations are read with', asy
   await expect(schema).toMatchFileSnapshot(join(packageFolder, 'docs', 'mutation.schema.json'));
 });
 
-test('docs/mutations.md and the Markdown report match the stored results', async () => {
+test('docs/reference/mutations.md and the Markdown report match the stored results', async () => {
   const results = readResults(join(packageFolder, 'reports', 'sample', 'mutations.jsonl'));
   const table = mutationTable(
     mutations.map((mutation) => resolveMutation(mutation, known, sets)),
     results,
   );
-  const path = join(packageFolder, 'docs', 'mutations.md');
+  const path = join(packageFolder, 'docs/reference/mutations.md');
   await expect(mutationsPage(readFileSync(path, 'utf8'), table)).toMatchFileSnapshot(path);
   const [, ofHarmful, ofHarmless] = toMarkdown(mutationsDocument(table)).split(
     /^#### Harm(?:ful|less)$/m,

@@ -95,7 +95,7 @@ function matchingScenarios(
   throw new UsageError(
     `gate: no scenario in the set ${name} has the machines that these files describe`,
     {
-      hint: 'Write a scenario with these machines (see docs/scenarios.md), and select it with --scenario.',
+      hint: 'Write a scenario with these machines (see docs/guides/scenarios.md), and select it with --scenario.',
     },
   );
 }

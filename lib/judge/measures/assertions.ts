@@ -8,7 +8,7 @@ const limitOn = (measure: string) => ({
 
 /**
  * Recovery time objectives (RTO): limits in ms on the time from a fault to recovery. See
- * docs/measures.md.
+ * docs/reference/measures.md.
  */
 export const rto = {
   any: limitOn('rto.any'),

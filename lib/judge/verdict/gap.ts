@@ -23,7 +23,7 @@ export interface Gap {
   readonly isOfHost?: true;
 }
 
-/** docs/verdicts.md lists those of a run. */
+/** docs/reference/verdicts.md lists those of a run. */
 export type GapCode =
   | 'incomplete'
   | 'not-filled'

@@ -34,7 +34,7 @@ export function versionedRecipe<Written extends object, Further = unknown>(
     version: z
       .enum([...known, ...Object.keys(aliases)])
       .exactOptional()
-      .describe(`The version of ${program} (docs/versions.md). Default: ${known[0]}.`),
+      .describe(`The version of ${program} (docs/guides/versions.md). Default: ${known[0]}.`),
     ...(ownImage && {
       image: imageReference
         .exactOptional()
@@ -73,7 +73,7 @@ export function knownVersion(versions: Versions, wanted: string): string {
   const { program, known } = versions;
   const version = versionIn(versions, wanted);
   if (version !== undefined) return version;
-  const hint = `docs/versions.md lists the versions. For any other, use ${versions.ownImage ? '--image or ' : ''}a Compose project.`;
+  const hint = `docs/guides/versions.md lists the versions. For any other, use ${versions.ownImage ? '--image or ' : ''}a Compose project.`;
   throw wanted.startsWith(OWN_IMAGE)
     ? new UsageError(`image: the built-in ${program} cannot run from another image`, { hint })
     : new UsageError(`version of ${program}: expected ${known.join(' or ')}, found '${wanted}'`, {

@@ -127,7 +127,7 @@ async function tryLogin(options: LoginOptions): Promise<Login | Refusal | Unread
   const machines = shortList([...new Set(servers.map(({ machine }) => machine))]);
   const missing = (key: FileKey): Refusal => ({
     message: `expected Ceph's ${key} at ${options[key] ?? FILES[key].usual}, found none on ${machines} or in the project; if it has another path, set \`${key}\``,
-    hint: 'Otherwise, let the deployment put it on a monitor or an OSD. See docs/protocols/ceph.md.',
+    hint: 'Otherwise, let the deployment put it on a monitor or an OSD. See docs/reference/protocols/ceph.md.',
   });
   const login = await readLogin(options);
   if (login === undefined) return missing('config');
@@ -220,7 +220,7 @@ function unreadableKeyIn(keyring: {
 
 /** The steps are those of "Upgrading and Rotating CephX Keys" in Ceph's manual. */
 const REMEDY =
-  'The key is valid, but this client is too old for it. For the test, let the deployment run `ceph mon set auth_allowed_ciphers aes,aes256k`, and give Blackstart a key of the type aes. docs/protocols/ceph.md has the commands, under "Key types".';
+  'The key is valid, but this client is too old for it. For the test, let the deployment run `ceph mon set auth_allowed_ciphers aes,aes256k`, and give Blackstart a key of the type aes. docs/reference/protocols/ceph.md has the commands, under "Key types".';
 
 /** The error for such a key. It asks one of the daemons' services for the version of the cluster. */
 async function keyTypeError(

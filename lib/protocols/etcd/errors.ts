@@ -2,7 +2,7 @@ import { messageOf } from '../../core/errors/errors.ts';
 import type { Classified } from '../session.ts';
 
 /**
- * The errors after which a write certainly did not happen; docs/protocols/etcd.md has the sources. A full database is
+ * The errors after which a write certainly did not happen; docs/reference/protocols/etcd.md has the sources. A full database is
  * not among them: a member may apply a write, and then report that.
  */
 const definite: ReadonlyMap<string, string> = new Map([

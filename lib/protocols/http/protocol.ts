@@ -34,7 +34,7 @@ const httpOptions = z.strictObject({
   request: ownRequest
     .exactOptional()
     .describe(
-      'What the load sends, and what the answer must be (docs/protocols/http.md). Default: GET, and a status below 400.',
+      'What the load sends, and what the answer must be (docs/reference/protocols/http.md). Default: GET, and a status below 400.',
     ),
 });
 

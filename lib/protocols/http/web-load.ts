@@ -54,7 +54,7 @@ export async function findWebLoad(search: LoadSearch): Promise<FoundLoad | NoLoa
     }
     if (redirected !== undefined) return redirected;
   }
-  const advice = 'set `request` to one that the nodes serve (docs/protocols/http.md)';
+  const advice = 'set `request` to one that the nodes serve (docs/reference/protocols/http.md)';
   return { problem: `${problem}; ${advice}`, lacksRequest };
 }
 
@@ -63,7 +63,8 @@ export async function findWebLoad(search: LoadSearch): Promise<FoundLoad | NoLoa
  * without doing real work.
  */
 function requestLine(path: string, status: number): Line {
-  const advice = 'name a request that does real work, such as a login (docs/protocols/http.md)';
+  const advice =
+    'name a request that does real work, such as a login (docs/reference/protocols/http.md)';
   const line = { key: 'request', value: { path } };
   return status < 300
     ? { ...line, comment: `a proposal: ${advice}` }

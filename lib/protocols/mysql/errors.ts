@@ -5,7 +5,7 @@ import { Definite } from '../sql/transaction.ts';
 
 /**
  * Errors after which a single-statement transaction certainly did not commit. After any other error
- * it may have. docs/protocols/mysql.md has the sources.
+ * it may have. docs/reference/protocols/mysql.md has the sources.
  */
 const definite: ReadonlyMap<string, string> = new Map([
   ['ER_LOCK_DEADLOCK', 'deadlock, or certification failed: another node was first; rolled back'],

@@ -60,7 +60,7 @@ export async function apisAt(text: string, what: string, route: Route): Promise<
     throw new UsageError(
       `${members.name}: ${what} is ${members.mask(text)}, which is outside the run; nothing was sent there`,
       {
-        hint: 'Choose another URL with `interface`, `region` or `authUrl`, or give the run that name or address (docs/protocols/openstack.md#the-catalogue).',
+        hint: 'Choose another URL with `interface`, `region` or `authUrl`, or give the run that name or address (docs/reference/protocols/openstack.md#the-catalogue).',
       },
     );
   }

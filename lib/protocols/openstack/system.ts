@@ -33,7 +33,7 @@ export function openstackSystem(members: Members, options: OpenstackOptions): Pr
     throw new UsageError(
       `in the systems, ${name}: expected \`loginFile\` or \`password\`, found neither`,
       {
-        hint: 'See docs/protocols/openstack.md#the-login.',
+        hint: 'See docs/reference/protocols/openstack.md#the-login.',
       },
     );
   }

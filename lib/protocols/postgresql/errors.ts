@@ -10,7 +10,7 @@ export const NO_SUCH_TABLE = '42P01';
 export const CONFLICTS: readonly string[] = ['40001', '40P01'];
 
 /**
- * The SQLSTATEs after which nothing was committed. docs/protocols/postgresql.md has the sources. A shutdown is not one
+ * The SQLSTATEs after which nothing was committed. docs/reference/protocols/postgresql.md has the sources. A shutdown is not one
  * of them: it may end the wait for a synchronous standby, which follows the commit.
  */
 const DEFINITE: readonly string[] = [...CONFLICTS, READ_ONLY];

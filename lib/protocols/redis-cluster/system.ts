@@ -42,7 +42,7 @@ export function clusterSystem(
     use(firstOf(nodes), firstOf(machines), ask).catch((error: unknown) => {
       if (/cluster support disabled/.test(messageOf(error)))
         throw workloadRefused(members, error, 'Set `protocol: redis`.');
-      const hint = `Set \`user\` to one with the rights in docs/protocols/redis-cluster.md, or grant them to ${user}.`;
+      const hint = `Set \`user\` to one with the rights in docs/reference/protocols/redis-cluster.md, or grant them to ${user}.`;
       throw isForbidden(error) ? workloadRefused(members, error, hint) : error;
     });
   const tracker = lagTracker();

@@ -20,7 +20,7 @@ export const s3 = {
   system: s3System,
   remedyIn: (lines) =>
     lines.some((line) => /part of root (drive|disk)|use the drive .*: drive not found/.test(line))
-      ? 'MinIO refuses drives on the root file system. If yours are other disks in production, set MINIO_ROOTDRIVE_THRESHOLD_SIZE=1 for the test (docs/protocols/s3.md).'
+      ? 'MinIO refuses drives on the root file system. If yours are other disks in production, set MINIO_ROOTDRIVE_THRESHOLD_SIZE=1 for the test (docs/reference/protocols/s3.md).'
       : undefined,
   servers: 'replicating',
   signature: {

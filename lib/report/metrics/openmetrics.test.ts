@@ -62,8 +62,8 @@ test('the unit is declared if a name ends in seconds', async () => {
   }
 });
 
-test('docs/results.md names every metric', async () => {
-  const page = readFileSync(join(packageFolder, 'docs', 'results.md'), 'utf8');
+test('docs/reference/results.md names every metric', async () => {
+  const page = readFileSync(join(packageFolder, 'docs/reference/results.md'), 'utf8');
   const names = [...read(await toyReport({ recovery: 'never' })).keys()];
   const quantities = names.filter((name) => !/_(at_least|resolution|bound)/.test(name));
   expect(quantities).toContain('blackstart_without_value');

@@ -1,5 +1,5 @@
 /**
- * The rules for marking a scenario as flaky or drifting. docs/trend.md and the page itself state
+ * The rules for marking a scenario as flaky or drifting. docs/guides/trend.md and the page itself state
  * them too.
  */
 export const rules = {

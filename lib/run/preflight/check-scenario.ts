@@ -65,7 +65,10 @@ function checkWaivers({ waivers = [], topology, workloads }: Scenario): void {
     const refusal = (message: string, hint: string): UsageError =>
       new UsageError(`the waiver of ${measure}: ${message}`, { hint });
     if (!measures.some(({ name }) => name === measure))
-      throw refusal('there is no such measure', 'docs/verdicts.md lists the obligations.');
+      throw refusal(
+        'there is no such measure',
+        'docs/reference/verdicts.md lists the obligations.',
+      );
     if (OF_PARTS.includes(measure)) {
       if ((on === undefined) === (atMost === undefined))
         throw refusal(

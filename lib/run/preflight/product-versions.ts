@@ -70,7 +70,7 @@ export async function checkOwnImage(release: Release, options: PullOptions): Pro
   throw new UsageError(
     `image ${name}: expected an image of ${versions.program} like the official ${like}, found ${found}`,
     {
-      hint: 'docs/versions.md lists what it must have. A Compose project can run any image.',
+      hint: 'docs/guides/versions.md lists what it must have. A Compose project can run any image.',
     },
   );
 }

@@ -76,7 +76,7 @@ export function assertVersioned(
   throw new UsageError(
     `expected the version of a system that the scenarios have (${[...systems].join(', ') || 'none'}), found '${absent}'`,
     {
-      hint: 'docs/versions.md lists the systems and their versions.',
+      hint: 'docs/guides/versions.md lists the systems and their versions.',
     },
   );
 }
@@ -134,7 +134,7 @@ function releaseFor(
   if (fitting.length === 0)
     refuse(
       `expected a version of ${known.join(', ') || 'a built-in product'}; found '${wanted}'`,
-      'docs/versions.md lists the names of the versions.',
+      'docs/guides/versions.md lists the names of the versions.',
     );
   if (fitting.length > 1)
     refuse(

@@ -56,7 +56,7 @@ export function withTopologyOptions(scenario: Scenario, options: Options): Scena
   const changed = scenarioOf({ ...document, topology: withOptions(document.topology, options) });
   if ('name' in changed) return changed;
   throw new UsageError(`${scenario.name}: ${changed.map(({ message }) => message).join('; ')}`, {
-    hint: 'docs/scenario-settings.md lists the options of each topology.',
+    hint: 'docs/reference/scenario-settings.md lists the options of each topology.',
   });
 }
 

@@ -18,7 +18,7 @@ import { namedSchema } from './syntax/named.ts';
 
 /** The hint for errors in a part of a scenario that is given in scenario file syntax. */
 const hint =
-  'docs/scenario-settings.md lists every topology, workload and fault with its settings.';
+  'docs/reference/scenario-settings.md lists every topology, workload and fault with its settings.';
 
 /** Parses a whole scenario from scenario file syntax. */
 export function parseScenario(reported: unknown): {

@@ -18,7 +18,7 @@ import type { Named } from './syntax/named.ts';
 import { readYamlFile, type YamlFile } from './yaml-file.ts';
 
 const hint =
-  'docs/scenarios.md shows a complete file; docs/scenario.schema.json enables completion in editors.';
+  'docs/guides/scenarios.md shows a complete file; docs/scenario.schema.json enables completion in editors.';
 
 /** Reads the first scenario of a file, or the one that `path#name` names. See `readScenarios`. */
 export function readScenario(reference: string): Scenario {
@@ -101,7 +101,7 @@ export function readEntries(path: string): FileEntries {
   const { data, error } = gateSettingsSchema.safeParse({ gate });
   if (error !== undefined) {
     const problems = schemaProblems(gateSettingsSchema, { gate }, error.issues);
-    throw refuse(problems, 'docs/gate-project.md describes the settings of the gate.');
+    throw refuse(problems, 'docs/guides/gate.md describes the settings of the gate.');
   }
   const entries = entriesOf(gate === undefined ? value : rest);
   if ('message' in entries) throw refuse([entries]);

@@ -19,8 +19,8 @@ test('it marks nothing as read-only', () => {
   expect(JSON.stringify(publishedScenarioSchema())).not.toContain('readOnly');
 });
 
-test('docs/scenario-settings.md lists every setting of that schema', async () => {
-  const path = join(packageFolder, 'docs', 'scenario-settings.md');
+test('docs/reference/scenario-settings.md lists every setting of that schema', async () => {
+  const path = join(packageFolder, 'docs/reference/scenario-settings.md');
   await expect(settingsPage()).toMatchFileSnapshot(path);
 });
 

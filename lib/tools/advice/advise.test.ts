@@ -174,8 +174,8 @@ test('a changed topology option is written as a scenario file that can be run', 
   expect(readScenario(join(folder.path, '1/scenario.yaml')).topology.settings['sentinels']).toBe(3);
 });
 
-test('docs/maintainers/advice.md lists what can be advised', () => {
-  expect(readFileSync(join(packageFolder, 'docs/maintainers/advice.md'), 'utf8')).toContain(
+test('docs/reference/advice.md lists what can be advised', () => {
+  expect(readFileSync(join(packageFolder, 'docs/reference/advice.md'), 'utf8')).toContain(
     adviceTable(),
   );
 });

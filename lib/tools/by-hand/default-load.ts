@@ -42,7 +42,7 @@ export function defaultLoad({ name, systems }: Topology): readonly [Named, ...Na
   });
   if (first !== undefined) return [first, ...more];
   throw new UsageError(`${name}: there is no default workload for this topology`, {
-    hint: 'Start another topology; docs/scenario-settings.md lists them.',
+    hint: 'Start another topology; docs/reference/scenario-settings.md lists them.',
   });
 }
 

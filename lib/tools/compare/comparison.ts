@@ -45,7 +45,7 @@ export const scenariosOf = ({ candidates }: Pick<Comparison, 'candidates'>): rea
   ]);
 
 const BUILT_IN = 'databases';
-const hint = 'docs/compare.md shows a complete file.';
+const hint = 'docs/guides/compare.md shows a complete file.';
 
 /** How long the load runs for the throughput, and a rate that no cluster on one host reaches. */
 const BASELINE = { lastsMs: 5_000, ratePerSecond: 100_000 };

@@ -19,7 +19,10 @@ interface FaultFlags extends ClusterFlags {
 /** `blackstart fault`: injects one fault now. */
 export function faultCommand(exit: (code: number) => void): Command {
   return new Command('fault')
-    .argument('<kind>', 'kill, pause, partition, power-cycle, ... (see docs/scenario-settings.md)')
+    .argument(
+      '<kind>',
+      'kill, pause, partition, power-cycle, ... (see docs/reference/scenario-settings.md)',
+    )
     .argument(
       '<target...>',
       'the machines, a service (machine/service) or a role; then the fault’s parameters as name=value',

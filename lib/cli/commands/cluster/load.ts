@@ -23,7 +23,7 @@ function startCommand(): Command {
     .description('start a workload, or resume the stopped ones')
     .argument(
       '[workload]',
-      'a workload from docs/scenario-settings.md (default: the stopped ones, or else the default load)',
+      'a workload from docs/reference/scenario-settings.md (default: the stopped ones, or else the default load)',
     )
     .argument('[setting=value...]', 'settings of the workload')
     .addOption(nameOption())

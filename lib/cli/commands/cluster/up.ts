@@ -28,7 +28,7 @@ export function upCommand(): Command {
   return new Command('up')
     .argument(
       '<topology>',
-      'a topology from docs/scenario-settings.md, such as galera, or a scenario file',
+      'a topology from docs/reference/scenario-settings.md, such as galera, or a scenario file',
     )
     .argument('[setting=value...]', 'settings of the topology')
     .option('--name <name>', 'cluster name for other commands (default: the topology’s name)')

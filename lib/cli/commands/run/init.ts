@@ -67,7 +67,7 @@ async function init(given: readonly string[], flags: InitFlags): Promise<void> {
     throw new UsageError(
       `init: expected to write ${taken.join(' and ')}, but that exists already`,
       {
-        hint: 'Nothing was written. Use --force to replace it. docs/ci/README.md has the jobs for a pipeline that exists.',
+        hint: 'Nothing was written. Use --force to replace it. docs/guides/ci.md has the jobs for a pipeline that exists.',
       },
     );
   }
@@ -177,7 +177,7 @@ const remedyIn = (hint: string): string | undefined =>
 const EXAMPLES = `
 Examples:
   blackstart init                                  for the Compose project in this folder
-  blackstart init site.yml -i inventory            for an Ansible playbook (docs/ansible.md)
+  blackstart init site.yml -i inventory            for an Ansible playbook (docs/guides/ansible.md)
   blackstart init compose.yaml compose.ha.yaml     for several files, as with docker compose -f
   blackstart init --after-up setup.sh              if that script sets up the replication
   blackstart init --ci github                      also write a GitHub workflow`;

@@ -93,5 +93,5 @@ Examples:
   blackstart run incident.yaml             run your own scenario file
   blackstart run incident.yaml --dry-run   print the plan; start nothing
   blackstart run incident.yaml --trials 1000 --on hosts.txt
-                                           divide the trials among hosts (docs/shards.md)
+                                           divide the trials among hosts (docs/guides/shards.md)
   blackstart run --json > results.json     run all scenarios and save the results as JSON`;

@@ -99,5 +99,5 @@ Examples:
   blackstart scenario export galera-kill > incident.yaml    start from a built-in scenario
   blackstart run incident.yaml --dry-run                    print its plan
   blackstart scenario export incident.yaml --typescript     convert it to TypeScript
-  blackstart scenario save frozen-node                      save a manual session (docs/by-hand.md)
+  blackstart scenario save frozen-node                      save a manual session (docs/guides/by-hand.md)
   blackstart scenario schema > .blackstart.schema.json      write or renew your editor's schema`;

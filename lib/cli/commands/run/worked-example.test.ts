@@ -10,7 +10,7 @@ import { readScenario } from '../../../scenario/files/read-scenario.ts';
 import { encodeDocument, yamlOf } from '../../../scenario/files/write-scenario.ts';
 import { planReport } from './dry-run.ts';
 
-const page = readFileSync(join(packageFolder, 'docs', 'scenarios.md'), 'utf8');
+const page = readFileSync(join(packageFolder, 'docs/guides/scenarios.md'), 'utf8');
 
 /** The page's first code block in a language. */
 const block = (language: string): string =>
@@ -27,7 +27,7 @@ afterAll(() => {
   rmSync(folder, { recursive: true });
 });
 
-test('the dry run shown in docs/scenarios.md matches its scenario file', async () => {
+test('the dry run shown in docs/guides/scenarios.md matches its scenario file', async () => {
   writeFileSync('frozen-node.yaml', block('yaml'));
   const plan = await planRun(readScenario('frozen-node.yaml'), {
     seed: 7,

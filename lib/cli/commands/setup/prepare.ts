@@ -82,7 +82,7 @@ const EXAMPLES = `
 Examples:
   blackstart prepare                     for example before a nightly run, or before working offline
   blackstart prepare galera-kill --runner registry.example.com/chaos/runner:1
-                                         an image that runs this scenario in a pod (docs/shards.md)
+                                         an image that runs this scenario in a pod (docs/guides/shards.md)
   blackstart prepare --save images.tar   then, on a machine without a network:
   blackstart prepare --load images.tar`;
 

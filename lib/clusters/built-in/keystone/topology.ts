@@ -48,7 +48,7 @@ interface CodeOnlyOptions {
   readonly copy: (self: Host) => string;
 }
 
-/** The settings of the topology `keystone`; see docs/scenario-settings.md. */
+/** The settings of the topology `keystone`; see docs/reference/scenario-settings.md. */
 export type KeystoneOptions = z.output<typeof optionsSchema> & Partial<CodeOnlyOptions>;
 
 const versions: Versions = {

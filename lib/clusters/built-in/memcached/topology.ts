@@ -49,7 +49,7 @@ const optionsSchema = z.strictObject({
     ),
 });
 
-/** The settings of the topology `memcached`; see docs/scenario-settings.md. */
+/** The settings of the topology `memcached`; see docs/reference/scenario-settings.md. */
 export type MemcachedOptions = z.output<typeof optionsSchema>;
 
 const versions: Versions = {

@@ -50,7 +50,7 @@ const optionsSchema = z.strictObject({
     ),
 });
 
-/** The settings of the topology `messaging`; see docs/scenario-settings.md. */
+/** The settings of the topology `messaging`; see docs/reference/scenario-settings.md. */
 export type MessagingOptions = z.output<typeof optionsSchema>;
 
 /**

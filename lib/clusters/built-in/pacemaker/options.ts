@@ -45,7 +45,7 @@ export const pacemakerOptions = z.strictObject({
     ),
 });
 
-/** The settings of the topology `pacemaker`; see docs/scenario-settings.md. */
+/** The settings of the topology `pacemaker`; see docs/reference/scenario-settings.md. */
 export type PacemakerOptions = z.output<typeof pacemakerOptions>;
 
 /** The options, completed from the files and the defaults. */

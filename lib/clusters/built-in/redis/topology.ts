@@ -55,7 +55,7 @@ const optionsSchema = z.strictObject({
     ),
 });
 
-/** The settings of the topology `redisSentinel`; see docs/scenario-settings.md. */
+/** The settings of the topology `redisSentinel`; see docs/reference/scenario-settings.md. */
 export type RedisSentinelOptions = z.output<typeof optionsSchema>;
 
 /**

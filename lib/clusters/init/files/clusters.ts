@@ -103,7 +103,7 @@ function clientCluster(candidates: readonly Recognised[]): GuessedCluster {
       {
         key: 'client',
         value: 'client',
-        todo: 'add your client to the project (docs/compose-client.md), and check `nodes`',
+        todo: 'add your client to the project (docs/guides/compose-client.md), and check `nodes`',
       },
       {
         key: 'roles',

@@ -268,7 +268,7 @@ function whyNoSystem(
     own.every((one) => one.port !== port),
   );
   if (unknown.length > 0)
-    return `no built-in protocol answers at port ${shortList(unknown.map(String))}; your own client can test it (docs/compose-client.md)`;
+    return `no built-in protocol answers at port ${shortList(unknown.map(String))}; your own client can test it (docs/guides/compose-client.md)`;
   return own.length === 0
     ? 'no TCP port is open to the network'
     : `a single ${firstOf(own).spoken} server at port ${firstOf(own).port}, which may be only a status page; to test it, add it to \`systems\``;

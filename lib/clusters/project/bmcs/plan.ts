@@ -117,13 +117,13 @@ function problemOf(
 }
 
 const refusal = (message: string): UsageError =>
-  new UsageError(`bmcs: ${message}`, { hint: 'docs/fencing.md explains the setting.' });
+  new UsageError(`bmcs: ${message}`, { hint: 'docs/guides/fencing.md explains the setting.' });
 
 /** Adds the image and the part of the BMCs, or the reason why a fault cannot use them. */
 export function withBmcPart(plan: DeploymentPlan): DeploymentPlan {
   const { bmcs, parts, images = [] } = plan;
   if (bmcs !== undefined)
     return { ...plan, images: [...images, 'bmc'], parts: { ...parts, has: [...parts.has, 'bmc'] } };
-  const bmc = 'the topology has no `bmcs` (docs/fencing.md)';
+  const bmc = 'the topology has no `bmcs` (docs/guides/fencing.md)';
   return { ...plan, parts: { ...parts, reasons: { ...parts.reasons, bmc } } };
 }

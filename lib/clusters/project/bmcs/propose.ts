@@ -88,7 +88,7 @@ export function bmcLines(
   const todo = todos.length > 0 ? shortList(todos) : problem;
   const isEmpty = Object.keys(value).length === 0;
   if (isEmpty && todo === undefined) return [];
-  const comment = 'they exist only inside a run (docs/fencing.md)';
+  const comment = 'they exist only inside a run (docs/guides/fencing.md)';
   return [{ key: 'bmcs', value, todo, comment, ...((isEmpty || problem) && { isExample: true }) }];
 }
 

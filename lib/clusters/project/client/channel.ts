@@ -7,7 +7,7 @@ import { tryParseJson } from '../../../core/text/json.ts';
 import type { Json } from '../../../history/format/values.ts';
 import type { ClientProcess, StartClient } from '../../../model/cluster/machine.ts';
 
-/** A request to the user's client, without its id. See docs/compose-client.md. */
+/** A request to the user's client, without its id. See docs/guides/compose-client.md. */
 export interface ClientRequest {
   readonly f: string;
   readonly value?: Json;

@@ -41,7 +41,9 @@ const numbersSchema = z.array(z.number());
 const clientOptions = z.strictObject({
   protocol: z.literal('client'),
   ...commonOptions,
-  client: z.string().describe('The service that generates the load; see docs/compose-client.md.'),
+  client: z
+    .string()
+    .describe('The service that generates the load; see docs/guides/compose-client.md.'),
   environment: z
     .record(
       z.string().regex(/^[A-Za-z_]\w*$/, { error: 'expected the name of a variable' }),
@@ -59,7 +61,7 @@ const clientOptions = z.strictObject({
 
 type ClientOptions = z.output<typeof clientOptions>;
 
-/** Any product, through the user's own client. See docs/compose-client.md. */
+/** Any product, through the user's own client. See docs/guides/compose-client.md. */
 export const ownClient = {
   name: 'client',
   options: clientOptions,
@@ -115,7 +117,7 @@ function clientSystem(members: Members, options: ClientOptions): ProtocolSystem 
       const answer = await channel.ask(request, timeToReadMs(adds, withinMs));
       return answer.type === 'ok' ? { done: answer } : { state: errorOf(answer) };
     };
-    const hint = `See clients-${client}.log in the folder of this run, and docs/compose-client.md.`;
+    const hint = `See clients-${client}.log in the folder of this run, and docs/guides/compose-client.md.`;
     return eventually(what, poll, { clock: monotonicClock, withinMs, everyMs: 500, hint }).finally(
       channel.close,
     );

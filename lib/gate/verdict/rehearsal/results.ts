@@ -75,9 +75,9 @@ function resultOf(
 
 const NEXT_MORE_RUNS = 'More runs are needed to decide this. Raise --budget.';
 const NEXT_ROLLOUT =
-  'Give the topology a `rollout` that your cluster survives, such as one node at a time (docs/rehearsal.md).';
+  'Give the topology a `rollout` that your cluster survives, such as one node at a time (docs/reference/rehearsal.md).';
 const NEXT_SHARED =
-  'The baseline has this problem without the change. Fix that first, or give the gate your recovery runbook (docs/rehearsal.md).';
+  'The baseline has this problem without the change. Fix that first, or give the gate your recovery runbook (docs/reference/rehearsal.md).';
 
 /** A gap if a service has lost its files, and no workload checks whether it needed them. */
 function uncheckedStorage(

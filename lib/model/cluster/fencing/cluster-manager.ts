@@ -22,7 +22,7 @@ export const NO_WATCHDOG = new RegExp(
 );
 
 export const WATCHDOG_GAP =
-  'SBD needs a watchdog, which the machines lack. Test with fence_ipmilan and `bmcs` (docs/fencing.md)';
+  'SBD needs a watchdog, which the machines lack. Test with fence_ipmilan and `bmcs` (docs/guides/fencing.md)';
 
 /** A fence device that cannot work in a run, as a history records it. */
 export interface FencingGap {

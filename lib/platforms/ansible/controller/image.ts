@@ -133,7 +133,8 @@ COPY --from=${await micromambaImage(env, options)} /bin/micromamba /etc/ssl/cert
 RUN /tmp/conda/micromamba create --yes --quiet --no-pyc --root-prefix /tmp/conda/root --prefix /opt/python \\
       --ssl-verify /tmp/conda/ca-certificates.crt --override-channels --channel conda-forge python=${version} \\
  && rm -r /tmp/conda`;
-  const hint = 'Check `python` of `controller`. Containers must reach conda-forge (docs/hosts.md).';
+  const hint =
+    'Check `python` of `controller`. Containers must reach conda-forge (docs/guides/hosts.md).';
   const buildArguments = proxyVariables(env);
   await build(
     (how) => buildFromFiles(docker, { Dockerfile: dockerfile }, { ...how, buildArguments }),

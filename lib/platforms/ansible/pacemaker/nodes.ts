@@ -114,7 +114,7 @@ function checksOf({ guests, ask }: Cluster): readonly HealthCheck[] {
     // This check is optional, because a fence device that a run cannot simulate is stopped from the start.
     Object.assign(
       checkOf(FENCE_DEVICES, (one) =>
-        one.stoppedFenceDevices.map((id) => `${id} is stopped (docs/fencing.md)`),
+        one.stoppedFenceDevices.map((id) => `${id} is stopped (docs/guides/fencing.md)`),
       ),
       { isOptional: true as const },
     ),

@@ -114,7 +114,7 @@ export const ansibleOptions = z.strictObject({
   mayFail: texts
     .exactOptional()
     .describe(
-      'The names of tasks that a container cannot do; see docs/ansible-provisioning.md. Default: no tasks.',
+      'The names of tasks that a container cannot do; see docs/reference/ansible-provisioning.md. Default: no tasks.',
     ),
   image: z
     .string()

@@ -107,7 +107,7 @@ export function readProject(
 }
 
 const severalValues = (path: string): string =>
-  `$${path} has several values in your plays and roles, and Blackstart may have taken the wrong one. Refer to a variable that has only one (docs/ansible.md#variables-and-the-vault)`;
+  `$${path} has several values in your plays and roles, and Blackstart may have taken the wrong one. Refer to a variable that has only one (docs/guides/ansible.md#variables-and-the-vault)`;
 
 interface Parts extends FoundFiles, Pick<ProjectPlan, 'inventory' | 'hosts'> {
   readonly newMachines: readonly string[];
@@ -355,7 +355,7 @@ function refuseNested(hosts: readonly InventoryHost[]): void {
   throw new UsageError(
     `expected hosts that are servers, found containers with a physical_host: ${shortList(nested)}`,
     {
-      hint: 'Install their services on the hosts themselves. In OpenStack-Ansible, give each host `no_containers: true`, in a copy of its folder without openstack_inventory.json. See docs/ansible-machines.md#containers-in-a-machine.',
+      hint: 'Install their services on the hosts themselves. In OpenStack-Ansible, give each host `no_containers: true`, in a copy of its folder without openstack_inventory.json. See docs/reference/ansible-machines.md#containers-in-a-machine.',
     },
   );
 }

@@ -33,7 +33,7 @@ export function refusalError(
   switch (kind) {
     case 'size':
       return new UsageError(`expected an inventory of at most ${MAX_HOSTS} hosts, found ${text}`, {
-        hint: `${FEWER_HOSTS} If some are containers on the others, see docs/ansible-machines.md#containers-in-a-machine.`,
+        hint: `${FEWER_HOSTS} If some are containers on the others, see docs/reference/ansible-machines.md#containers-in-a-machine.`,
       });
     case 'groups':
       return new UsageError(

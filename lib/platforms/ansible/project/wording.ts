@@ -2,7 +2,7 @@ import type { Wording } from '../../../model/deployment/plan.ts';
 
 export const WORDING: Wording = {
   project: 'playbook',
-  page: 'docs/ansible.md',
+  page: 'docs/guides/ansible.md',
   start: 'ansible-playbook',
   hints: {
     unknownService: 'Write <host or group>/<unit>, such as galera/mariadb.',

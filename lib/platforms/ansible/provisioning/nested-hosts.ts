@@ -35,7 +35,7 @@ export async function refuseNestedHosts({ docker, guests, plan }: Booted): Promi
   throw new UsageError(
     `expected hosts that are servers, found containers with their addresses: ${shortList(found.flat())}`,
     {
-      hint: 'Install their services on the hosts themselves. See docs/ansible-machines.md#containers-in-a-machine.',
+      hint: 'Install their services on the hosts themselves. See docs/reference/ansible-machines.md#containers-in-a-machine.',
     },
   );
 }

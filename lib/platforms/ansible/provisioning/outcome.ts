@@ -74,7 +74,7 @@ export interface FailedUnit {
 export const hasLoggedIn = ({ events }: Outcome): boolean =>
   events.some(({ type }) => type === 'login');
 
-const PAGE = 'docs/ansible-provisioning.md';
+const PAGE = 'docs/reference/ansible-provisioning.md';
 const LONGEST_ERROR = 600;
 
 /** What a report must say about it. */
@@ -126,7 +126,7 @@ function withRemedy(outcome: Outcome, codeOfLimit: string): HarnessError {
       'PROVISION',
       `${message}; the package source ${down.host} did not answer: ${down.error}`,
       {
-        hint: `Containers must reach it (docs/hosts.md#company-networks). ${log}`,
+        hint: `Containers must reach it (docs/guides/hosts.md#company-networks). ${log}`,
       },
     );
   }

@@ -122,5 +122,5 @@ export function remedyForPull(error: string): string | undefined {
   )?.[1];
   if (registry === undefined) return undefined;
   const pattern = registry === 'registry-1.docker.io' ? 'IMAGE' : `'${registry}/*'`;
-  return `Unless your playbook installs that registry, pull the images on this host, and add \`containerImages: [${pattern}]\` (for init: --set). See docs/ansible-provisioning.md#container-images.`;
+  return `Unless your playbook installs that registry, pull the images on this host, and add \`containerImages: [${pattern}]\` (for init: --set). See docs/reference/ansible-provisioning.md#container-images.`;
 }

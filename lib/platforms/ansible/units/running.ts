@@ -143,7 +143,7 @@ export const noSuchUnit = (
   new UsageError(
     `${machine.name}: expected a running unit ${name}, but ${why}; provisioning has left running: ${running.join(', ') || 'no unit'}`,
     {
-      hint: `Correct the name in \`nodes\`, \`through\` or \`units\`, or name only hosts that have this unit.${runsPacemaker(running) ? ' For a unit that Pacemaker moves, see docs/fencing.md.' : ''}`,
+      hint: `Correct the name in \`nodes\`, \`through\` or \`units\`, or name only hosts that have this unit.${runsPacemaker(running) ? ' For a unit that Pacemaker moves, see docs/guides/fencing.md.' : ''}`,
     },
   );
 

@@ -49,7 +49,7 @@ const MAX_CONTAINERS = 32;
 const RESERVED: readonly string[] = [CLIENTS, 'rack'];
 
 const CLIENT_HINT =
-  'Add a service that runs your client, as in docs/compose-client.md. If it has a profile, name that in `profiles`.';
+  'Add a service that runs your client, as in docs/guides/compose-client.md. If it has a profile, name that in `profiles`.';
 
 /** Gives each container a machine and a network namespace. By default it gets its own of both. */
 export function placeContainers(
@@ -164,7 +164,9 @@ function partnerOf(
 }
 
 const placementError = (message: string): UsageError =>
-  new UsageError(message, { hint: 'Place the services with `machines`; see docs/compose.md.' });
+  new UsageError(message, {
+    hint: 'Place the services with `machines`; see docs/guides/compose.md.',
+  });
 
 /** An upgrade gives an image to each container of its target. */
 export function refuseUpgrade(

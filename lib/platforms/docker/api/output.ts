@@ -104,7 +104,7 @@ export async function startUntilReady(
   }
   if (lines.includes('ready')) return;
   throw new HarnessError('BOOT', `${machine} does not boot: ${lines.join('; ') || 'no output'}`, {
-    hint: 'See docs/ansible-machines.md for what the host needs.',
+    hint: 'See docs/reference/ansible-machines.md for what the host needs.',
   });
 }
 

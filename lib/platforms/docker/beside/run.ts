@@ -97,7 +97,7 @@ export async function runBeside(options: BesideOptions): Promise<number> {
   }
   const own = root === packageFolder ? folder : isCopy ? PACKAGE_COPY : pathAtEngine(packageFolder);
   say(
-    `Docker's containers are out of this host's reach, so Blackstart runs in a container beside them, with ${isCopy ? 'a copy of ' : ''}${root} (docs/hosts.md).`,
+    `Docker's containers are out of this host's reach, so Blackstart runs in a container beside them, with ${isCopy ? 'a copy of ' : ''}${root} (docs/guides/hosts.md).`,
   );
   const name = randomBytes(5).toString('hex');
   await onTerminal(container, {
@@ -130,7 +130,7 @@ function assertInside(
   throw new UsageError(
     `expected ${mayBeAbsolute ? '' : 'relative '}paths inside ${root}, found ${outside}`,
     {
-      hint: 'Blackstart runs beside this Docker Engine, and has only that folder there (docs/hosts.md).',
+      hint: 'Blackstart runs beside this Docker Engine, and has only that folder there (docs/guides/hosts.md).',
     },
   );
 }

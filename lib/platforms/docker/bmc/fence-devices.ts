@@ -163,13 +163,13 @@ export async function fencingGapAmong(
     if (isIdle) continue;
     if (remedy !== undefined)
       return {
-        fencingGap: `${id} ${problem} (${remedy}: docs/fencing.md)`,
+        fencingGap: `${id} ${problem} (${remedy}: docs/guides/fencing.md)`,
         ...(assumesWatchdog && { assumesWatchdog }),
       };
     const lacking = targets.filter((one) => !bmcs.some(({ machine }) => machine === one));
     if (lacking.length > 0 || bmcs.length === 0)
       return {
-        fencingGap: `${id} has no BMC for ${shortList(lacking) || 'any machine'} in this run (add \`bmcs\`: docs/fencing.md)`,
+        fencingGap: `${id} has no BMC for ${shortList(lacking) || 'any machine'} in this run (add \`bmcs\`: docs/guides/fencing.md)`,
       };
   }
   return undefined;

@@ -72,7 +72,7 @@ export async function withPackageIndex(
     signal?.throwIfAborted();
     const last = withoutSecrets(buildOutputTail(output).join('\n    ')).text;
     throw new HarnessError('IMAGE', `apt-get update failed in ${base.tag}`, {
-      hint: `Containers must reach a Debian mirror (docs/hosts.md#company-networks). It ended with:\n    ${last}`,
+      hint: `Containers must reach a Debian mirror (docs/guides/hosts.md#company-networks). It ended with:\n    ${last}`,
       cause,
     });
   });

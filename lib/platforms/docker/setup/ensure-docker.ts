@@ -66,7 +66,7 @@ function noDockerError(endpoint: Endpoint, why: string, commands: readonly strin
   const hint = explicit
     ? `Start the Docker daemon that ${source} names, or unset it.`
     : process.platform !== 'linux'
-      ? 'Install and start Docker Desktop, or set DOCKER_HOST to an engine on Linux (docs/hosts.md).'
+      ? 'Install and start Docker Desktop, or set DOCKER_HOST to an engine on Linux (docs/guides/hosts.md).'
       : `Install and start Docker, for example:\n${commands.map((line) => `    ${line}`).join('\n')}\n  or set DOCKER_HOST to another daemon.`;
   return new HarnessError('NO_ENGINE', `no Docker Engine responds at ${host} (${source}): ${why}`, {
     hint,

@@ -144,7 +144,7 @@ function reachCheck(reach: Reach, { engine, operatingSystem }: DockerFacts): Che
     reach === 'elsewhere'
       ? [
           `Docker runs on another host or in a virtual machine (${operatingSystem})`,
-          'The command line moves beside Docker by itself, if the program docker is installed. A program that imports Blackstart must run there too: docs/hosts.md.',
+          'The command line moves beside Docker by itself, if the program docker is installed. A program that imports Blackstart must run there too: docs/guides/hosts.md.',
         ]
       : [
           `Docker ${engine} gives this host no address in an internal network`,

@@ -8,7 +8,7 @@ import { removeRun } from '../cleanup/leftovers.ts';
 import { startWithDiskPrivileges } from '../disks/store.ts';
 import type { Check } from './preflight.ts';
 
-const PAGE = 'docs/hosts.md#apparmor-and-selinux';
+const PAGE = 'docs/guides/hosts.md#apparmor-and-selinux';
 
 /** Prints the name, the mode and the attachment of each loaded profile. A Docker in a container does not know of them. */
 const LIST_PROFILES = `grep -qsx Y /sys/module/apparmor/parameters/enabled || exit 0

@@ -83,7 +83,7 @@ function bind(fault: AnyFault, { kind, settings }: FaultSpec, name: string): Con
         : `${path.join('.')}: ${message}, found ${JSON.stringify(settings[String(path[0])])}`,
     );
     throw new UsageError(`${name}, ${kind}: ${wrong.join('; ')}`, {
-      hint: `docs/scenario-settings.md describes the settings of ${kind}.`,
+      hint: `docs/reference/scenario-settings.md describes the settings of ${kind}.`,
       cause,
     });
   }
@@ -110,7 +110,7 @@ function checkRepeat({ repeat, fault, until, target: { order } }: Injection, ent
   if (repeat === undefined) return;
   const refuse = (wanted: string, found: string): never => {
     throw new UsageError(`${entry}: expected \`repeat\` only with ${wanted}, found ${found}`, {
-      hint: 'Write one entry for each time instead. docs/scenarios.md describes `repeat`.',
+      hint: 'Write one entry for each time instead. docs/guides/scenarios.md describes `repeat`.',
     });
   };
   if (isStep(fault.kind)) refuse('a fault', `the step ${fault.kind}`);
@@ -121,7 +121,7 @@ function checkRepeat({ repeat, fault, until, target: { order } }: Injection, ent
     refuse('a fault after which the services run again', '`services: stopped`');
 }
 
-const hint = 'docs/data.md has examples.';
+const hint = 'docs/guides/data.md has examples.';
 
 /** Rejects a step that writes or restores to a system that takes no bulk data. */
 function checkDataSystem(

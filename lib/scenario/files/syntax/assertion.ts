@@ -62,7 +62,7 @@ export const assertionSchema = z.union(
     z.strictObject({
       measure: z
         .enum(measures.map(({ name }) => name))
-        .describe('The measure to check; docs/measures.md defines each.'),
+        .describe('The measure to check; docs/reference/measures.md defines each.'),
       atMost: z
         .union([z.number(), z.string()], { error: 'expected a number or a duration' })
         .describe('The largest allowed value: a duration, a count or a percentage.'),

@@ -60,7 +60,7 @@ export const scheduleEntrySchema = z
       ),
     tick: z
       .strictObject({
-        of: z.string().describe('A timer whose ticks can be observed; see docs/sweep.md.'),
+        of: z.string().describe('A timer whose ticks can be observed; see docs/guides/sweep.md.'),
         afterMs: duration.describe('The fault is injected this long after a tick.'),
       })
       .optional()
@@ -153,7 +153,9 @@ const schemaWith = (known: typeof topologies) =>
     waivers: z
       .array(waiverSchema)
       .optional()
-      .describe('The violated obligations and assertions that you accept; see docs/verdicts.md.'),
+      .describe(
+        'The violated obligations and assertions that you accept; see docs/reference/verdicts.md.',
+      ),
     mayStayUnhealthy: z
       .array(z.string().min(1))
       .optional()

@@ -14,7 +14,7 @@ export const gateSettingsSchema = z.object({
       ),
     })
     .optional()
-    .describe('Only in blackstart.yaml: settings of the gate; see docs/gate-project.md.'),
+    .describe('Only in blackstart.yaml: settings of the gate; see docs/guides/gate.md.'),
 });
 
 export type GateSettings = NonNullable<z.output<typeof gateSettingsSchema>['gate']>;

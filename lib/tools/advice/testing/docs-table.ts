@@ -1,6 +1,6 @@
 import { products } from '../../../clusters/built-in/index.ts';
 
-/** The table in docs/maintainers/advice.md: what `advise` can suggest for each system. */
+/** The table in docs/reference/advice.md: what `advise` can suggest for each system. */
 export function adviceTable(): string {
   const rows = products.flatMap(({ name: system, recovery }) => [
     ...(recovery?.timers ?? []).flatMap(({ program, name, advice }) =>

@@ -37,7 +37,7 @@ export async function kubectl(
     ? `no answer within ${timeoutMs / 1_000} s`
     : String(result.stderr).trim().split('\n').at(-1);
   throw new HarnessError('KUBERNETES', `kubectl ${args[0]}: ${why}`, {
-    hint: 'Check `kubectl config current-context`. docs/shards.md lists the permissions that are needed.',
+    hint: 'Check `kubectl config current-context`. docs/guides/shards.md lists the permissions that are needed.',
   });
 }
 
@@ -54,7 +54,7 @@ export async function withPodSpec(manifest: object, path: string): Promise<objec
     if (cause instanceof HarnessError && cause.code !== 'KUBERNETES') throw cause;
     const why = cause instanceof z.ZodError ? 'found no mapping' : messageOf(cause).split('\n')[0];
     throw new UsageError(`${path}: expected YAML with keys of a pod’s spec, ${why}`, {
-      hint: 'For example `nodeSelector: { pool: chaos }`. docs/shards.md has a longer one.',
+      hint: 'For example `nodeSelector: { pool: chaos }`. docs/guides/shards.md has a longer one.',
       cause,
     });
   }

@@ -129,7 +129,7 @@ async function assertNotStuck(name: string, pods: readonly Pod[], sinceMs: numbe
   throw new HarnessError('KUBERNETES', `no pod of the Job ${name} starts: ${why}`, {
     hint: lacksImage
       ? 'Push the image of `blackstart prepare --runner` to a registry that the nodes can pull from.'
-      : 'The pods are privileged, and request 2 CPUs and 4 GiB. docs/shards.md says how to allow or change that.',
+      : 'The pods are privileged, and request 2 CPUs and 4 GiB. docs/guides/shards.md says how to allow or change that.',
   });
 }
 

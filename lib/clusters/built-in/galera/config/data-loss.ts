@@ -12,7 +12,7 @@ import {
 import { readGaleraServer } from './server-settings.ts';
 
 /**
- * The data that may be lost with these settings. docs/systems/galera.md lists where each loss was
+ * The data that may be lost with these settings. docs/reference/systems/galera.md lists where each loss was
  * measured.
  */
 export function galeraLosses(texts: ConfigTexts): readonly DurabilitySetting[] {

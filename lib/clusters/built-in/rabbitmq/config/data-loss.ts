@@ -15,7 +15,7 @@ const exceptQuorumQueues = (what: string): Loss => ({
 });
 
 /**
- * The data that may be lost with these settings. docs/systems/rabbitmq.md lists where each loss was
+ * The data that may be lost with these settings. docs/reference/systems/rabbitmq.md lists where each loss was
  * measured.
  */
 export function rabbitmqLosses(texts: ConfigTexts): readonly DurabilitySetting[] {

@@ -13,7 +13,7 @@ import { type ReplicaCheck, replicaCheckIn } from './min-replicas.ts';
 import { readServerFiles } from './parse.ts';
 
 /**
- * The data that may be lost with these settings. docs/systems/redis.md lists where each loss was
+ * The data that may be lost with these settings. docs/reference/systems/redis.md lists where each loss was
  * measured.
  */
 export function redisLosses(texts: ConfigTexts): readonly DurabilitySetting[] {

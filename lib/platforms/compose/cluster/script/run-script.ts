@@ -35,7 +35,7 @@ export interface ScriptOptions
 const START = 'exec 198>&1 199<&0 >&2 </dev/null; "$0"';
 const LONGEST_STEP_MS = 3_600_000;
 const QUOTED_LINES = 10;
-const HINT = 'docs/init.md says what the script of `afterUp` can do.';
+const HINT = 'docs/reference/init.md says what the script of `afterUp` can do.';
 
 /**
  * Runs the script that an operator runs after `docker compose up`, or instead. On the host, it would act on the

@@ -6,7 +6,7 @@ import { differencesTable, unlisted } from './known-differences.ts';
 import { differencesOf } from './survey.ts';
 
 test('the table of the manual is the list', async () => {
-  const path = join(packageFolder, 'docs', 'ansible-machines.md');
+  const path = join(packageFolder, 'docs/reference/ansible-machines.md');
   const page = readFileSync(path, 'utf8');
   const table = /^\| \| in a machine .*(\n\|.*)*/m;
   expect(page).toMatch(table);

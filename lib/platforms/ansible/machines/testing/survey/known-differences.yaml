@@ -1,4 +1,4 @@
-# Every difference between a machine and a server. The table of docs/ansible-machines.md is made of it.
+# Every difference between a machine and a server. The table of docs/reference/ansible-machines.md is made of it.
 #
 # Each of `lines` is a regular expression for a whole line of the survey: `part name: on the server → in the machine`.
 # `npm run test:hosts` fails on a difference that none matches, and on one of them that matches nothing.
