@@ -1,5 +1,5 @@
 import { globSync, readFileSync } from 'node:fs';
-import { join } from 'node:path';
+import { basename, join } from 'node:path';
 import { fixtureFolder, packageFolder } from '../../core/package-folder.ts';
 import { temporaryFolder } from '../../core/testing/temporary-folder.ts';
 import { runInProcess } from './run-in-process.ts';
@@ -40,7 +40,7 @@ export function dryRunOf(
   { page, text, kind }: YamlExample,
   manual: readonly YamlExample[],
 ): ReturnType<typeof runInProcess> {
-  const cwd = temporaryFolder({ ...ownFiles(manual)[page], 'example.yaml': text });
+  const cwd = temporaryFolder({ ...ownFiles(manual)[basename(page)], 'example.yaml': text });
   return runInProcess([kind === 'scenario' ? 'run' : 'compare', 'example.yaml', '--dry-run'], {
     cwd,
     env: { DOCKER_HOST: 'unix:///nonexistent/docker.sock' },
@@ -48,16 +48,16 @@ export function dryRunOf(
 }
 
 const ownFiles = (manual: readonly YamlExample[]): Record<string, Record<string, string>> => ({
-  'docs/reference/systems/mariadb.md': {
+  'mariadb.md': {
     'our-settings/ours.cnf': '[mysqld]\nmax_connections = 500\n',
   },
-  'docs/reference/systems/pacemaker.md': Object.fromEntries(
+  'pacemaker.md': Object.fromEntries(
     globSync('*', { cwd: fixtureFolder('pacemaker') }).map((name) => [
       `today/${name}`,
       readFileSync(join(fixtureFolder('pacemaker'), name), 'utf8'),
     ]),
   ),
-  'docs/guides/compare.md': {
+  'compare.md': {
     'flush-2/flush.cnf': '[mysqld]\ninnodb_flush_log_at_trx_commit = 2\n',
     'deploy/blackstart.yaml': manual.find(({ page }) => page === 'README.md')?.text ?? '',
   },
