@@ -29,8 +29,8 @@ test('every field of the schema is described', () => {
   expect(silent.map(({ path }) => path)).toEqual([]);
 });
 
-test('docs/reference/results.md names every field', () => {
-  const page = readFileSync(join(packageFolder, 'docs/reference/results.md'), 'utf8');
+test('docs/reference/formats.md names every field', () => {
+  const page = readFileSync(join(packageFolder, 'docs/reference/formats.md'), 'utf8');
   const names = propertiesOf(publishedResultsSchema()).map(({ name }) => name);
   expect(names).toContain('seed');
   expect([...new Set(names)].filter((name) => !page.includes(`\`${name}\``))).toEqual([]);

@@ -211,7 +211,7 @@ export const resultsSchema = z
       })
       .describe('What was started.'),
     workloads: z.array(workload).describe('The load that ran against each system.'),
-    verdict: verdictKind.describe('The verdict of the run: docs/reference/glossary.md.'),
+    verdict: verdictKind.describe('The verdict of the run: docs/reference/verdicts.md.'),
     because: z.string().describe('Why, in one sentence.'),
     hint: z
       .string()

@@ -47,7 +47,7 @@ export const workloads: readonly Recipe<Workload>[] = [
   volumes,
 ].map(({ recipe }) => recipe);
 
-/** The data models of workloads. Each has its own operations, which docs/reference/measures.md lists. */
+/** The data models of workloads. Each has its own operations, which docs/reference/formats.md lists. */
 export const dataModels = [
   'bank',
   'block',

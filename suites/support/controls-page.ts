@@ -34,6 +34,14 @@ together run all of them.
 
 This page is generated from [suites/support/controls.ts](../../suites/support/controls.ts). A test checks that every entry
 matches its suite.
+
+## The ledger
+
+The ledger is a minimal built-in server that appends numbers to a file, with or without \`fsync\`. Its correct results are
+known in advance: without \`fsync\`, a power cut must lose writes, and a kill must not. The scenarios \`ledger-*\` therefore
+test the faults and the measures, independently of any real product.
+
+## The matrix
 `;
 
 function formatCell(cell: Cell, expectedResults: ReadonlyMap<string, ExpectedResult>): string {

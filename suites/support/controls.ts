@@ -102,7 +102,7 @@ export const controls: readonly Control[] = [
     source: 'MDEV-38977',
     red: [cell('galera/unlocked', 'galera-unlocked')],
     green: [cell('galera/basic', 'galera-transactions')],
-    open: 'Whether two clients conflict is random. Without a pause between reading and writing, only 4 of 9 runs failed.',
+    open: 'Whether two clients conflict is random. To make it likely, the clients pause between reading and writing.',
   },
   {
     truth: 'With two Galera nodes and no arbitrator, the surviving node has no quorum',

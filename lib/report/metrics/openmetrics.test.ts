@@ -56,14 +56,25 @@ test('each clock is a label, and redundancy is labelled with a system', async ()
   expect(clocks.at(-1)).toBe('scenario="toy-kill",clock="redundancy",system="toy",blow="1"');
 });
 
+test('the RPO is described as the length of the loss, in the help text and in the manual', async () => {
+  const meaning = 'the period from which acknowledged writes were lost';
+  expect(openMetricsReport(await toyReport())).toContain(
+    `# HELP blackstart_rpo_seconds Length of ${meaning} (RPO).\n`,
+  );
+  const page = readFileSync(join(packageFolder, 'docs/reference/formats.md'), 'utf8');
+  expect(page.split('\n').find((row) => row.startsWith('| `blackstart_rpo_seconds`'))).toContain(
+    `the length of ${meaning}`,
+  );
+});
+
 test('the unit is declared if a name ends in seconds', async () => {
   for (const [name, { unit }] of read(await toyReport())) {
     expect(unit, name).toBe(name.endsWith('_seconds') ? 'seconds' : undefined);
   }
 });
 
-test('docs/reference/results.md names every metric', async () => {
-  const page = readFileSync(join(packageFolder, 'docs/reference/results.md'), 'utf8');
+test('docs/reference/formats.md names every metric', async () => {
+  const page = readFileSync(join(packageFolder, 'docs/reference/formats.md'), 'utf8');
   const names = [...read(await toyReport({ recovery: 'never' })).keys()];
   const quantities = names.filter((name) => !/_(at_least|resolution|bound)/.test(name));
   expect(quantities).toContain('blackstart_without_value');

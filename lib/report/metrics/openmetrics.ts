@@ -23,7 +23,7 @@ const quantities: readonly Quantity[] = [
   {
     name: 'blackstart_rpo',
     unit: 'seconds',
-    meaning: 'Time between the fault and the most distant acknowledged write that was lost',
+    meaning: 'Length of the period from which acknowledged writes were lost (RPO)',
     measures: { rpo: {} },
   },
   {
@@ -56,7 +56,7 @@ export function openMetricsReport(report: Report): string {
     phaseMetrics(report),
     {
       name: 'blackstart_without_value',
-      help: '1 for a finding without a value: status is unknown, censored (longer than the recording) or doubtful (the run was inconclusive).',
+      help: '1 for a finding without a value: status is unknown, censored (only a lower bound is known) or doubtful (the run was inconclusive).',
       samples: found.flatMap(({ readings }) =>
         readings
           .filter(({ status }) => status !== 'known')
@@ -141,7 +141,7 @@ function familiesOf(
     ),
     family(
       '_at_least',
-      `${meaning}: lower bound, because the recording ended first`,
+      `${meaning}: lower bound, if the value itself is not known`,
       ({ finding }) => (finding.status === 'censored' ? finding.atLeast : undefined),
     ),
     family('_resolution', `${meaning}: resolution of the value`, ({ status, finding }) =>
