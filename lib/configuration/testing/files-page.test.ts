@@ -1,3 +1,4 @@
+import { readFileSync } from 'node:fs';
 import { join } from 'node:path';
 import { expect, test } from 'vitest';
 import { controlPlane } from '../../clusters/built-in/control-plane/topology.ts';
@@ -14,7 +15,8 @@ test('docs/reference/gate-files.md matches how deployed files are read', async (
     schedule: [],
     expect: [],
   });
-  const page = filesPage((system) => filesOf(own, system));
+  const path = join(packageFolder, 'docs/reference/gate-files.md');
+  const page = filesPage(readFileSync(path, 'utf8'), (system) => filesOf(own, system));
   expect(page, 'a name that no system knows').not.toContain('| unknown |');
-  await expect(page).toMatchFileSnapshot(join(packageFolder, 'docs/reference/gate-files.md'));
+  await expect(page).toMatchFileSnapshot(path);
 });

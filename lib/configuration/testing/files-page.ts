@@ -9,55 +9,6 @@ import { fileKinds } from '../file-kinds.ts';
 import { identifyFile } from '../read/identify-file.ts';
 import { readLayer } from '../read/read-layer.ts';
 
-const HEAD = `# Your configuration files
-
-This page lists the configuration files that Blackstart recognizes, and the lines that it replaces for a run. It applies
-to [the gate](../guides/gate-configuration.md#which-files), and to \`--config\` of \`run\` and \`up\`. The page is generated from the code, and a test
-keeps it up to date.
-
-## Recognized file names
-
-A file is recognized in any of these places:
-
-- directly in the folder that you give
-- below an \`etc\` folder in that folder
-- in a folder named after the system
-
-Included files are read too. For [a custom product](../../examples/etcd/README.md), the file names in its
-\`config\` folder are recognized. In the table, \`edge\` is the load balancer.
-`;
-
-const HARMLESS = `## Harmless settings
-
-These settings only set the destination of a log or the path of a pid file, so a change to them passes without a run.
-The gate does not check that the path exists on your machines. A change to an option after the path is not harmless. An
-example is the format of nginx's \`access_log\`.
-`;
-
-const HOST_SPECIFIC = `## Host-specific lines
-
-The machines of a run have their own addresses, names, logins and folders. Blackstart therefore replaces such lines in
-your files, or leaves them out. A change to such a line is [not judged](../guides/gate-configuration.md#every-difference-is-judged). But the gate
-fails the change if it makes a product unreachable from other machines, or if it moves data from the disk into memory.
-
-Some other changes are applied in the runs but are still not judged, because their risk depends on your data or logins:
-
-- the names of the data files of Redis
-- \`lower_case_table_names\`
-- mariabackup without a login
-- a Keystone cache that is not shared
-- an nginx that stops sending \`X-Forwarded-Proto\`
-
-\`rabbitmq-env.conf\` is not executed as a script. Blackstart reads the Erlang arguments in it, and gives the nodes those
-limits and settings, such as \`+P\` and \`-kernel net_ticktime\`.
-
-Pacemaker's files have [rules of their own](systems/pacemaker.md#your-own-files).
-
-To list the host-specific lines of your own files, run \`blackstart gate --candidate <folder> --dry-run\`. The tables
-below show the result for the example deployment in [fixtures/site](../fixtures/site). "Left to the harness" means that
-a run ignores your value.
-`;
-
 /** File names that are recognized alone, and names that need a folder. */
 const NAMES = [
   '*.cnf',
@@ -89,15 +40,25 @@ const NAMES = [
 ];
 
 /**
- * docs/reference/gate-files.md: the system for each file name, and how fixtures/site is translated.
+ * The text of docs/reference/gate-files.md with new tables: the system for each file name, the
+ * harmless settings, and at its end how fixtures/site is translated.
  *
  * @param own the files of a scenario that has every system
  */
-export function filesPage(own: OwnTexts): string {
+export function filesPage(page: string, own: OwnTexts): string {
   const layer = readLayer('fixtures/site', fixtureFolder('site'));
   const { translations } = translated('fixtures/site', layer, own);
   const files = [...Map.groupBy(translations, fileOf)].map(([file, all]) => lines(file, all));
-  return `${[HEAD, names(), HARMLESS, harmless(), HOST_SPECIFIC, ...files].join('\n')}`;
+  const [prose = ''] = page.split(/^\| .+ \| in a run \|$/m);
+  return withTable(withTable(prose, names()), harmless()) + files.join('\n');
+}
+
+/** Replaces the table that has the same header. */
+function withTable(page: string, fresh: string): string {
+  const [header] = fresh.split('\n');
+  const start = page.indexOf(`${header}\n`);
+  if (start === -1) throw new RangeError(`the page has no table with the header ${header}`);
+  return page.slice(0, start) + fresh + page.slice(page.indexOf('\n\n', start) + 1);
 }
 
 function names(): string {
