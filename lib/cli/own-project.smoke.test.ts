@@ -52,7 +52,7 @@ test('with hourly snapshots, the same project loses acknowledged writes and keep
 
 /** The reader's project of a page that is not about Galera. */
 const OWN_PROJECTS: Record<string, string> = {
-  'docs/guides/members.md': 'services: { e1: &e { image: example/etcd }, e2: *e, e3: *e, e4: *e }',
+  'docs/guides/runbooks.md': 'services: { e1: &e { image: example/etcd }, e2: *e, e3: *e, e4: *e }',
 };
 
 // lib/manual.test.ts has the other examples, which need no Compose.

@@ -41,7 +41,7 @@ test.for([...examples, ...pages])(
     cpSync(join(packageFolder, 'examples'), join(top, 'examples'), { recursive: true });
     const cwd = join(top, project);
     writeFileSync(join(cwd, 'blackstart.yaml'), text);
-    if (place.startsWith('docs/guides/members.md')) writeFileSync(join(cwd, 'compose.yaml'), ETCD);
+    if (place.includes('/members.md:')) writeFileSync(join(cwd, 'compose.yaml'), ETCD);
     const { status, stderr } = await runInProcess(['run', '--dry-run'], { cwd });
     expect(status, stderr).toBe(0);
   },

@@ -10,7 +10,7 @@ import { loadOptions } from '../../../workloads/load.ts';
 const HEAD = `# Scenario settings
 
 This page lists every topology, workload, fault and step, with its settings and their defaults.
-[Scenario files](../guides/scenarios.md) describes the structure of a file, and how to write durations and folders.
+[Scenario files](scenario-files.md) describes the structure of a file, and how to write durations and folders.
 
 Settings in **bold** are required. The defaults are the same in files and in TypeScript. A default folder such as
 fixtures/galera is part of Blackstart. The page is generated from the schemas, and a test keeps it up to date.`;
@@ -18,8 +18,8 @@ fixtures/galera is part of Blackstart. The page is generated from the schemas, a
 const TOPOLOGIES_HEAD = `\`overlays\` is a list of folders with [your own files](systems/README.md#your-own-files), by default none. \`version\`
 chooses one of the [tested versions](tested-versions.md), and \`image\` [your own image](../guides/versions.md#use-your-own-image).`;
 
-const FAULTS_HEAD = `A fault affects either the services of its [target](../guides/scenarios.md#targets), or the whole machines.
-[Grey failures](faults.md) has more on the faults that degrade a machine without stopping it. \`lasts\` is the
+const FAULTS_HEAD = `A fault affects either the services of its [target](scenario-files.md#targets), or the whole machines.
+[Faults](faults.md) says how they work, and where they differ from real failures. \`lasts\` is the
 duration of a fault.`;
 
 /** What each fault and step does, in lines that fit the page. */
@@ -30,7 +30,7 @@ cache survives.`,
 [restart it](measures.md#restarts).`,
   stop: 'Stops the services cleanly, as an operator does before maintenance, and starts them again later.',
   restart: 'Stops the services cleanly and starts them again at once, like `systemctl restart`.',
-  pause: `Freezes the processes of the services, or [one program](../guides/members.md#one-program-of-a-service) in them. Their connections stay
+  pause: `Freezes the processes of the services, or [one program](faults.md#one-program-of-a-service) in them. Their connections stay
 open, but nothing responds.`,
   'power-cycle': `Cuts the power of the machines, and turns it on again later. Peers receive no FIN or RST, and
 [data that was not flushed](faults.md#power-cuts-and-the-drive-cache) can be lost.`,
@@ -51,12 +51,12 @@ The run is \`unknown\` unless a connection has been open for 200 ms, because a s
   'link-down': `Takes the network interfaces of the machines down, and up again with their routes. Unlike with \`unplug\`, their own
 programs notice at once: a send fails, and keepalived enters the FAULT state.`,
   dns: `Makes lookups of the **targets' names** fail on all other machines. Target \`all\` for an outage of the whole
-[name server](../guides/runbooks.md#names-and-addresses).`,
-  replace: `Cuts the power of the machines permanently, and starts [new ones](../guides/runbooks.md#lost-disks-and-new-machines) in their place.
+[name server](faults.md#names-and-addresses).`,
+  replace: `Cuts the power of the machines permanently, and starts [new ones](faults.md#lost-disks-and-new-machines) in their place.
 A new machine keeps the name of the old one in targets and reports.`,
   'disk-wipe': `Cuts the power of the machines, erases their data, and turns them on again. They keep their names, addresses and
 configuration files.`,
-  'file-damage': `Shuts the machines down cleanly, [damages one data file](../guides/file-damage.md) on each, and starts them again later. The
+  'file-damage': `Shuts the machines down cleanly, [damages one data file](faults.md#damaged-files) on each, and starts them again later. The
 cluster may repair or reject such a node, and must not serve wrong data.`,
   exec: 'Runs a command or a script in each targeted service. Set `command` or `script`.',
   wait: 'Waits until each targeted service is in a state, or until a command succeeds in it. The command runs once a second.',
@@ -64,14 +64,13 @@ cluster may repair or reject such a node, and must not serve wrong data.`,
   'stop-service': `Stops the services cleanly, and leaves them stopped. A Compose service is killed after its \`stop_grace_period\`.`,
   load: 'Starts, stops or [changes a workload](../guides/load.md). It needs no target.',
   apply:
-    '[Applies a revision](../guides/apply.md) of a Compose or Ansible project to the running cluster.',
-  playbook:
-    'Runs [a playbook](../guides/runbooks.md#playbooks) of an Ansible project on the targeted machines.',
+    '[Applies a revision](steps.md#apply) of a Compose or Ansible project to the running cluster.',
+  playbook: 'Runs [a playbook](steps.md#playbooks) of an Ansible project on the targeted machines.',
   write:
     'Writes new records in bulk, so that [a node that is down misses a lot](../guides/data.md#a-node-misses-a-lot). It needs no target.',
-  join: '[Brings in](../guides/members.md) hosts or services that were held back. It does not wait until they are ready.',
+  join: '[Starts](steps.md#join) hosts or services that were held back. It does not wait until they are ready.',
   retire:
-    '[Retires](../guides/members.md#retire) the services: stops them permanently, and no longer counts them as members.',
+    '[Retires](steps.md#retire) the services: stops them permanently, and no longer counts them as members.',
   'move-disk': `Moves the data of the machine \`from\` to the target, whose own data is lost. The services of both must be stopped.`,
   'clock-skew': `Makes the wall clock of the machines jump or drift, and corrects it later; set \`jumpMs\`, \`drift\` or both. Monotonic
 clocks do not change, and neither does the time of programs that bypass the C library, such as Go programs.`,
@@ -116,7 +115,7 @@ export function settingsPage(): string {
     FAULTS_HEAD,
     ...faults.flatMap(sectionOf),
     '## Steps',
-    'A step is an action of an operator. [Runbooks](../guides/runbooks.md) explains how steps are scheduled and judged.',
+    'A step is an action of an operator. [Steps](steps.md) explains how they are scheduled and judged.',
     ...steps.flatMap(sectionOf),
   ];
   return `${parts.join('\n\n')}\n`;
