@@ -45,7 +45,7 @@ const groups: Readonly<Record<string, Readonly<Record<string, CommandEntry>>>> =
   'Run scenarios:': {
     init: {
       description:
-        'find the clusters in your own project and write blackstart.yaml (docs/reference/init.md)',
+        'find your project’s clusters and write blackstart.yaml (docs/start/first-run.md)',
       load: async () => (await import('./commands/run/init.ts')).initCommand(),
     },
     list: {
@@ -58,7 +58,7 @@ const groups: Readonly<Record<string, Readonly<Record<string, CommandEntry>>>> =
     },
     scenario: {
       description:
-        'write a built-in scenario or a manual session to a file (docs/guides/scenarios.md)',
+        'save a built-in scenario or a manual session as a file (docs/guides/scenarios.md)',
       load: async () => (await import('./commands/run/scenario.ts')).scenarioCommand(),
     },
   },
@@ -72,8 +72,7 @@ const groups: Readonly<Record<string, Readonly<Record<string, CommandEntry>>>> =
       load: async () => (await import('./commands/gate/advise.ts')).adviseCommand(),
     },
     compare: {
-      description:
-        'run the same faults on several topologies, and make one table (docs/guides/compare.md)',
+      description: 'compare several topologies under the same faults (docs/guides/compare.md)',
       load: async (exit) =>
         (await import('./commands/experiments/compare.ts')).compareCommand(exit),
     },
@@ -87,8 +86,7 @@ const groups: Readonly<Record<string, Readonly<Record<string, CommandEntry>>>> =
       load: async () => (await import('./commands/cluster/up.ts')).upCommand(),
     },
     attach: {
-      description:
-        'attach to a running Compose project to inject faults by hand (docs/guides/attach.md)',
+      description: 'inject faults into a Compose project that is running (docs/guides/attach.md)',
       load: async () => (await import('./commands/cluster/attach.ts')).attachCommand(),
     },
     status: {
@@ -105,7 +103,7 @@ const groups: Readonly<Record<string, Readonly<Record<string, CommandEntry>>>> =
     },
     step: {
       description:
-        'run a command, start or stop a service, or wait, and record it (docs/guides/runbooks.md)',
+        'do and record an operator’s action, such as a command (docs/guides/runbooks.md)',
       load: async (exit, _, argv) =>
         (await import('./commands/cluster/step.ts')).stepCommand(exit, argv),
     },
@@ -162,8 +160,7 @@ const groups: Readonly<Record<string, Readonly<Record<string, CommandEntry>>>> =
       load: async (exit) => (await import('./commands/results/judge.ts')).judgeCommand(exit),
     },
     merge: {
-      description:
-        'make one verdict of the shards that ran on several hosts (docs/guides/shards.md)',
+      description: 'make one verdict of the shards of several hosts (docs/guides/shards.md)',
       load: async (exit) => (await import('./commands/results/merge.ts')).mergeCommand(exit),
     },
     trend: {
@@ -189,7 +186,7 @@ const groups: Readonly<Record<string, Readonly<Record<string, CommandEntry>>>> =
       load: async (exit) => (await import('./commands/setup/clean.ts')).cleanCommand(exit),
     },
     mcp: {
-      description: 'serve Blackstart to AI assistants and other MCP clients (docs/guides/mcp.md)',
+      description: 'serve Blackstart to MCP clients, such as AI assistants (docs/guides/mcp.md)',
       load: async () => (await import('./commands/setup/mcp.ts')).mcpCommand(),
     },
     [COMPLETION]: {

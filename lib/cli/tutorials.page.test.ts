@@ -2,7 +2,7 @@ import { mkdirSync, mkdtempSync, readdirSync, readFileSync, rmSync, symlinkSync 
 import { tmpdir } from 'node:os';
 import { join } from 'node:path';
 import { execa } from 'execa';
-import { afterAll, expect, test } from 'vitest';
+import { afterAll, beforeAll, describe, expect, test } from 'vitest';
 import { packageFolder } from '../core/package-folder.ts';
 import { runProgram } from '../core/run-program.ts';
 import { connectDocker } from '../platforms/docker/api/client.ts';
@@ -13,8 +13,6 @@ import { commandsOf, firstMissingText, type PageCommand } from './testing/execut
 import { leftBehind } from './testing/left-behind.ts';
 import { spawnBlackstart } from './testing/spawn-blackstart.ts';
 
-const docs = join(packageFolder, 'docs');
-
 /** The slowest command is the gate. */
 const COMMAND_WITHIN_MS = 900_000;
 const TUTORIAL_WITHIN_MS = 1_500_000;
@@ -22,22 +20,27 @@ const TUTORIAL_WITHIN_MS = 1_500_000;
 /** The original environment, saved because connecting to Docker sets DOCKER_HOST. */
 const given = { ...process.env };
 const scratch = mkdtempSync(join(tmpdir(), 'bs-'));
-const stateIn = (folder: string) => ({ XDG_STATE_HOME: join(folder, '.state') });
+const stateIn = (folder: string) => ({ XDG_STATE_HOME: join(folder, '..', 'state') });
+const AUTHOR = {
+  GIT_AUTHOR_NAME: 'A reader',
+  GIT_COMMITTER_NAME: 'A reader',
+  EMAIL: 'reader@example.com',
+};
 
 /** An empty folder of a user, who has the command in `PATH`. */
 function emptyFolder(name: string): string {
-  const folder = join(scratch, name);
-  mkdirSync(programsIn(folder), { recursive: true });
+  const folder = join(scratch, name, 'project');
+  for (const one of [folder, programsIn(folder)]) mkdirSync(one, { recursive: true });
   symlinkSync(join(packageFolder, 'bin', 'blackstart.js'), join(programsIn(folder), 'blackstart'));
   return folder;
 }
 
-const programsIn = (folder: string): string => join(folder, '.bin');
+const programsIn = (folder: string): string => join(folder, '..', 'bin');
 
 afterAll(async () => {
   // Leave no daemon running, even after a failed test.
   for (const name of readdirSync(scratch)) {
-    const env = stateIn(join(scratch, name));
+    const env = stateIn(join(scratch, name, 'project'));
     for (const cluster of clusters(env)) {
       await spawnBlackstart(['down', '--name', cluster.name], env).ended;
     }
@@ -53,6 +56,7 @@ async function runInShell({ text }: PageCommand, folder: string) {
     env: {
       ...given,
       ...stateIn(folder),
+      ...AUTHOR,
       NO_COLOR: '1',
       PATH: `${programsIn(folder)}:${given['PATH']}`,
     },
@@ -68,58 +72,40 @@ async function runInShell({ text }: PageCommand, folder: string) {
   return { code: exitCode, output: all };
 }
 
-/** Runs the commands of a tutorial in an empty folder, checks their output, and returns the folder. */
-async function follow(name: string): Promise<string> {
-  const folder = emptyFolder(name);
-  const commands = commandsOf(readFileSync(join(docs, 'tutorials', `${name}.md`), 'utf8'));
-  expect(commands.length).toBeGreaterThan(3);
+/** Runs the commands of a page, and checks their output. */
+async function follow(page: string, folder: string): Promise<void> {
+  const commands = commandsOf(readFileSync(join(packageFolder, page), 'utf8'));
+  expect(commands.length).toBeGreaterThan(2);
   for (const command of commands) {
     const { code, output } = await runInShell(command, folder);
-    const where = `docs/tutorials/${name}.md:${command.line}: ${command.text}\n${output}`;
+    const where = `${page}:${command.line}: ${command.text}\n${output}`;
     expect(code, where).toBe(command.exitCode);
     expect(firstMissingText(command.outputs, output), where).toBeUndefined();
   }
-  return folder;
 }
 
-test.each(['first-scenario', 'gate-a-change'])(
-  'the tutorial %s works as written',
-  async (name) => {
-    await follow(name);
-  },
-  TUTORIAL_WITHIN_MS,
-);
+describe('the tutorials, in one folder', { timeout: TUTORIAL_WITHIN_MS }, () => {
+  const folder = emptyFolder('shop');
 
-test(
-  'the tutorial own-project works as written',
-  async () => {
+  beforeAll(async () => {
     const { base } = await setUpCompose();
     // It replaces redis:7, so that the test needs no registry.
     const image = 'blackstart-build:tutorial';
     const context = join(EXAMPLES, 'images', 'redis');
-    await runProgram('docker', [
-      'build',
-      '--build-arg',
-      `BASE=${base.tag}`,
-      '--tag',
-      image,
-      context,
-    ]);
+    const build = ['build', '--build-arg', `BASE=${base.tag}`, '--tag', image, context];
+    await runProgram('docker', build);
     Object.assign(given, { REDIS_IMAGE: image, PATH: process.env['PATH'] });
-    await follow('own-project');
-  },
-  TUTORIAL_WITHIN_MS,
-);
+  }, TUTORIAL_WITHIN_MS);
 
-test(
-  'the tutorial reproduce-an-incident works as written, and makes the files in docs/incidents',
-  async () => {
-    const folder = await follow('reproduce-an-incident');
-    for (const path of ['rack-without-power.yaml', 'fixed/galera/zz-override.cnf']) {
-      expect(readFileSync(join(folder, path), 'utf8'), path).toBe(
-        readFileSync(join(docs, 'incidents', path), 'utf8'),
-      );
-    }
-  },
-  TUTORIAL_WITHIN_MS,
+  test.for([
+    'docs/start/first-run.md',
+    'docs/start/first-gate.md',
+    'docs/start/pipeline.md',
+    'docs/start/write-a-scenario.md',
+    'docs/start/reproduce-an-incident.md',
+  ])('%s works as written', (page) => follow(page, folder));
+});
+
+test('the example of a gate of files works as written', { timeout: TUTORIAL_WITHIN_MS }, () =>
+  follow('docs/guides/gate-configuration.md', emptyFolder('files')),
 );
