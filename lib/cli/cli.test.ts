@@ -77,7 +77,7 @@ describe('wrong usage exits with 64 and one message that names the value and the
     ],
     [
       'a candidate with files that no system reads',
-      ['gate', '--candidate', join(packageFolder, 'docs', 'measures')],
+      ['gate', '--candidate', join(packageFolder, 'docs/reference/pictures')],
       ['expected files that a system reads', 'haproxy.cfg'],
     ],
     [

@@ -105,7 +105,8 @@ Examples:
   blackstart up galera                     start a cluster to inject faults by hand
   blackstart doctor                        check this host and show how to fix problems
 
-Exit codes: 0 pass, 1 fail, 2 unknown, 3 error, 64 wrong usage.`;
+Exit codes: 0 pass, 1 fail, 2 unknown, 3 error, 64 wrong usage.
+The manual: docs/README.md`;
 
 /** Prints an error with the next step, as text or as one JSON value. Returns the exit code. */
 export function reportError(error: unknown, json: boolean): number {

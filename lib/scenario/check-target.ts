@@ -22,7 +22,7 @@ export function checkEvent(
 ): void {
   const refuse = (message: string): never => {
     throw new UsageError(`${entry}: ${message}`, {
-      hint: 'docs/guides/scenarios.md describes events.',
+      hint: 'docs/reference/scenario-files.md describes events.',
     });
   };
   if (event === undefined) {

@@ -6,7 +6,7 @@ import { slowMutations } from './slow-mutations.ts';
 
 const mutations = await slowMutations();
 
-/** docs/guides/advise.md says why. */
+/** docs/reference/figures.md says why. */
 const MISSED = ['ceph-min-size-3', 'control-plane-same-router-id'];
 
 test.each(mutations)('advice on a real run of $name', ({ name, setting, scenario, asked }) => {

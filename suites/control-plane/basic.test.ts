@@ -32,7 +32,7 @@ function replacedAt({ history }: Report): number {
 const LOST_AT_MOST = 25 * 15;
 
 /**
- * A known Redis race (docs/reference/systems/control-plane.md). Sentinels that return before the primary's
+ * A known Redis race (docs/reference/known-defects.md#sentinel-replaces-a-primary-that-has-just-returned). Sentinels that return before the primary's
  * controller may replace the primary just as it returns. The writes that it acknowledges before it
  * learns of that are lost. No earlier write may be lost, and none of another service.
  */

@@ -226,7 +226,7 @@ export const controlPlaneUnreachable = chaos('control-plane-unreachable', {
 /**
  * Expected to fail. The network between the controllers fails, and each takes the virtual IPs,
  * because VRRP has no quorum. Redis and the mirrored queue may lose writes too, as
- * docs/reference/systems/control-plane.md explains.
+ * docs/reference/known-defects.md explains.
  */
 export const controlPlaneManagement = chaos('control-plane-management', {
   title:
@@ -250,7 +250,7 @@ const AGAIN_AFTER_MS = seconds(60);
 /**
  * The last controller, which has the Redis primary, returns well before two sentinels have missed
  * it for 5 s. With a 4 s interval it would return just as they replace it, and the result would be
- * random. See docs/reference/systems/control-plane.md.
+ * random. See docs/reference/known-defects.md#sentinel-replaces-a-primary-that-has-just-returned.
  */
 const fullPowerCut = [
   powerCycle({ offFor: seconds(5), backEveryMs: seconds(2), backIn: 'reverse' }),

@@ -7,7 +7,7 @@ import { controlPlaneKolla2026BlackStart, controlPlaneKollaBlackStart } from './
 
 /**
  * After most power cuts, the append-only files end in zeros, and Kolla-Ansible does not repair them
- * (docs/reference/systems/control-plane.md). Those servers stay down, and cannot be read. A second power cut
+ * (docs/reference/known-defects.md#redis-does-not-start-after-a-power-cut). Those servers stay down, and cannot be read. A second power cut
  * is then not proven for them.
  */
 function redisRejectedItsFile(report: Report): Outcome | undefined {

@@ -25,7 +25,7 @@ function theIsolatedBrokerConfirmed(report: Report): Outcome | undefined {
   return outcome && { ...outcome, failsBy: ['two-primaries'] };
 }
 
-/** The promotions that lose writes (docs/reference/systems/control-plane.md), and how many at 25 a second. */
+/** The promotions that lose writes (docs/reference/known-defects.md), and how many at 25 a second. */
 const PROMOTIONS = [
   // The old primary acknowledges for up to 12 s without replicas, and for 3 s while it is replaced.
   { workload: 'coordination', line: /\+switch-master/, atMost: 15 * 25 },

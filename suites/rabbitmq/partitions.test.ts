@@ -70,7 +70,7 @@ test(
   fails(rabbitmqIgnore, ['two-primaries', 'lost-writes']),
 );
 
-/** In 3.13, autoheal usually restarts the leader, rabbitmq-1, and one of its peers too. The queue can then hang (docs/reference/systems/rabbitmq.md). */
+/** In 3.13, autoheal usually restarts the leader, rabbitmq-1, and one of its peers too. The queue can then hang (docs/reference/known-defects.md#other-defects-of-rabbitmq). */
 function bothSidesRestarted(report: Report): Outcome | undefined {
   const restarted = loggedBy(report, /Autoheal: we were selected to restart/);
   if (!restarted.includes('rabbitmq-1') || restarted.length < 2) return undefined;
@@ -88,7 +88,7 @@ test(
 
 /**
  * A resumed node finds its peers gone and pings them. Whether it pauses depends on which replies
- * first (docs/reference/systems/rabbitmq.md). If it pauses in time, there is no split brain, and it can lose only
+ * first (docs/reference/known-defects.md#a-frozen-node-causes-split-brain). If it pauses in time, there is no split brain, and it can lose only
  * what it confirmed before it paused: at most the messages that waited for it.
  */
 function theFrozenNodePaused(report: Report): Outcome | undefined {

@@ -11,7 +11,7 @@ export const PAUSES =
 const AROUND_PAUSE_MS = 4_500;
 
 /**
- * A minority node of 3.13 confirms messages on a new channel until it has paused (docs/reference/systems/rabbitmq.md). If a client
+ * A minority node of 3.13 confirms messages on a new channel until it has paused (docs/reference/known-defects.md#a-minority-pauses-late). If a client
  * reconnects to it in that time, the run may fail for a short split brain, and may lose what the node confirmed.
  */
 export const aPausingNodeConfirmed: Variation = ({ history: { header, events } }) => {

@@ -4,7 +4,7 @@ import type { Assertion } from '../../lib/history/format/assertion.ts';
 import { ofFault, ofSystem, rto, seconds } from '../../lib/index.ts';
 import { type Report, reportOf } from '../../lib/judge/verdict/report.ts';
 
-/** The log line with which RabbitMQ frees a node whose start hangs (docs/reference/systems/rabbitmq.md). */
+/** The log line with which RabbitMQ frees a node whose start hangs (docs/reference/known-defects.md#a-starting-node-hangs). */
 const FREED = /global hang workaround: faking nodedown/;
 
 /** From the end of a fault until the broker of a control plane has all its mirrors again. Measured: 21 s on a busy host. */

@@ -7,7 +7,7 @@ export const configOption = (): Option =>
     'add a folder’s files to the configuration of one system, such as galera=./conf',
   )
     .argParser(parseConfig)
-    .default({});
+    .default({}, 'none');
 
 export const profileOption = (): Option =>
   new Option(
@@ -22,5 +22,5 @@ export interface ContinueFlags {
 export const continueOption = (): Option =>
   new Option(
     '--continue',
-    'go on from the disks of a failed provisioning (docs/guides/ansible-stages.md)',
+    'go on from the disks of a failed provisioning (docs/guides/ansible.md#after-a-failed-task)',
   );

@@ -60,7 +60,7 @@ export const commonOptions = ({ page }: Wording) =>
     heldBack: names
       .exactOptional()
       .describe(
-        'Compose services or Ansible hosts that do not start until a `join` step names them (docs/guides/members.md). Default: nothing is held back.',
+        'Compose services or Ansible hosts that do not start until a `join` step names them (docs/reference/steps.md#join-and-retire). Default: nothing is held back.',
       ),
     bmcs: bmcsOption
       .exactOptional()

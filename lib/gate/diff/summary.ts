@@ -48,4 +48,4 @@ export const RUN_IT_AS_IT_IS =
 export const REVIEW_AND_ACCEPT = 'Review what is not judged, and add --accept.';
 
 /** The next step for a difference that no run of a deployment can show. */
-export const NEXT_NOT_JUDGED = `${REVIEW_AND_ACCEPT} docs/guides/gate.md says what a run leaves out.`;
+export const NEXT_NOT_JUDGED = `${REVIEW_AND_ACCEPT} docs/reference/gate-differences.md says what a run leaves out.`;

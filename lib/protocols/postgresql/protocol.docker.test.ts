@@ -52,7 +52,7 @@ test.for([
       'bank-errors',
       'transaction-anomalies',
     ];
-    // After its boot, Pgpool drops the level SERIALIZABLE until it has found the primary (docs/reference/protocols/postgresql.md).
+    // After its boot, Pgpool drops the level SERIALIZABLE until it has found the primary (docs/reference/known-defects.md#pgpool-drops-serializable).
     const isolation = proxy === 'pgpool' ? 'snapshot-isolation' : 'serializable';
     const result = await run(cwd, topology, {
       workloads: [

@@ -54,7 +54,7 @@ export const FAULT_REMEDIES: Readonly<Record<string, string>> = {
   retire: STOP,
   'move-disk': 'Choose two machines with the same services, and a `from` that still has its data.',
   apply:
-    'docs/guides/apply.md lists what a run cannot apply. Review that part of the change yourself.',
+    'docs/reference/steps.md#apply lists what a run cannot apply. Review that part of the change yourself.',
   playbook: 'Choose a target that the hosts and the tags of a play select.',
   upgrade:
     'Target a machine that runs the product of this version or image. `to: previous` needs an earlier upgrade.',

@@ -41,7 +41,7 @@ export async function searchSubject(
   throw new UsageError(
     `explore: expected a topology (${searchable().join(', ')}), a scenario or its file, found '${name}'; ${suggestion(name, [...searchable(), ...names])}`,
     {
-      hint: 'With a scenario from blackstart list, its topology and workloads are used. docs/guides/explore.md lists the faults for each topology.',
+      hint: 'With a scenario from blackstart list, its topology and workloads are used. docs/reference/investigation.md lists the faults for each topology.',
     },
   );
 }

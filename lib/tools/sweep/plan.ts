@@ -138,7 +138,7 @@ function chosenTimer(
       ? `sweep: with these files, no known timer affects this fault: ${describeSweptFault(injection)}`
       : `--timer: expected a timer that ${topology.name} has with these files, found '${wanted}'`,
     {
-      hint: `Give ${choices}a period to sweep over, such as --period 1s. docs/guides/sweep.md lists the timers.`,
+      hint: `Give ${choices}a period to sweep over, such as --period 1s. docs/guides/sweep.md lists the timers, which only built-in systems have.`,
     },
   );
 }

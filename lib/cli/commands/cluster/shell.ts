@@ -105,7 +105,7 @@ Examples:
   blackstart shell galera-1
   blackstart shell redis-2/redis -- redis-cli info replication
 
-If no cluster is up, it opens a machine whose provisioning has failed (docs/guides/ansible-stages.md).`;
+If no cluster is up, it opens a machine whose provisioning has failed (docs/guides/ansible.md#after-a-failed-task).`;
 
 /** The machines whose provisioning has failed in this folder, unless a cluster is up. */
 async function failedMachinesHere(): Promise<FailedMachines | undefined> {

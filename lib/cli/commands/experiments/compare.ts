@@ -27,7 +27,7 @@ import { showInterruptible } from '../../terminal/activity.ts';
 import { printPage } from '../../terminal/print-page.ts';
 
 interface CompareFlags extends ShardFlags {
-  readonly only: readonly string[];
+  readonly only?: readonly string[];
   readonly parallel?: number;
   readonly reports: string;
   readonly dryRun?: true;
@@ -41,8 +41,7 @@ export function compareCommand(exit: (code: number) => void): Command {
     .option(
       '--only <names>',
       'only these topologies or faults, separated by commas',
-      (names: string, before: readonly string[]) => [...before, ...names.split(',')],
-      [],
+      (names: string, before: readonly string[] = []) => [...before, ...names.split(',')],
     )
     .option(
       '--parallel <number>',
@@ -54,7 +53,7 @@ export function compareCommand(exit: (code: number) => void): Command {
     .option('--json', 'print the results as JSON')
     .addHelpText('after', EXAMPLES)
     .action(async (references: readonly string[], flags: CompareFlags, own: Command) => {
-      const comparison = narrowed(readComparison(references), flags.only);
+      const comparison = narrowed(readComparison(references), flags.only ?? []);
       const scenarios = scenariosOf(comparison);
       if (flags.on !== undefined)
         return exit(await runOn(own, scenarios.length - comparison.candidates.length + 1));

@@ -112,7 +112,7 @@ Examples:
   blackstart explore incident.yaml                  use this file's topology and workloads
   blackstart explore redis-sentinel --beyond        include faults that it need not survive
 
-Every finding is saved as a scenario file. docs/guides/explore.md lists the faults for each topology.
+Every finding is saved as a scenario file. docs/reference/investigation.md lists the faults for each topology.
 Exit codes: 0 no finding, 1 a finding, 2 unknown, 3 error, 64 wrong usage.`;
 
 interface Subject {

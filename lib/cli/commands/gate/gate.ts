@@ -31,7 +31,7 @@ export function gateCommand(exit: (code: number) => void): Command {
   const command = new Command('gate')
     .option(
       '--candidate <folder>',
-      'the changed files (docs/guides/gate-configuration.md#which-files), or your own project with its blackstart.yaml (default: this folder, if it has one)',
+      'the changed files (docs/reference/gate-files.md#recognized-file-names), or your own project with its blackstart.yaml (default: this folder, if it has one)',
     )
     .option(
       '--baseline <folder|profile|revision>',
@@ -187,7 +187,7 @@ const ONLY_MUTATIONS =
 const NO_CANDIDATE =
   'gate: expected --candidate <folder>, --candidate-version or --mutations, found none';
 const CANDIDATE_HINT =
-  'Give the folder with the changed files; docs/guides/gate-configuration.md describes its layout. For your own project, run `blackstart init` first.';
+  'Give the folder with the changed files; docs/reference/gate-files.md describes its layout. For your own project, run `blackstart init` first.';
 
 const EXAMPLES = `
 Examples:

@@ -240,7 +240,7 @@ function describeCapability({ capability, status, because, remedy }: CapabilityS
   }
 }
 
-/** A plan as JSON; docs/guides/scenarios.md lists its fields. An unlimited time is null. */
+/** A plan as JSON; docs/reference/formats.md lists its fields. An unlimited time is null. */
 function planJson(plan: RunPlan): object {
   const { header, faults, memoryMiB, historyMiB, host, spans, refused, warnings } = plan;
   const { scenario, title, seed, topology, workloads, expect, replay } = header;

@@ -30,7 +30,9 @@ export const controllerOptions = {
       error: 'expected either requirements, or only an image',
     })
     .exactOptional()
-    .describe('Your own Ansible; see docs/guides/ansible-controller.md. Default: Ansible 13.'),
+    .describe(
+      'Your own Ansible; see docs/reference/ansible.md#your-own-ansible. Default: Ansible 13.',
+    ),
   environment: z
     .array(z.string().regex(/^[a-zA-Z_]\w*(=|$)/, { error: 'expected NAME or NAME=value' }))
     .readonly()

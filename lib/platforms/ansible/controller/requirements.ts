@@ -45,7 +45,7 @@ function pathIn(text: string): string {
   return path === undefined ? text : decodeURI(path);
 }
 
-export const PAGE = 'docs/guides/ansible-controller.md';
+export const PAGE = 'docs/reference/ansible.md';
 
 const SETTING = `\`controller: { requirements: requirements.txt }\`, or name an execution environment (${PAGE}).`;
 

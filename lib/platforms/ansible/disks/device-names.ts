@@ -1,7 +1,7 @@
 import { basename } from 'node:path';
 import type { PlannedDisk } from '../plan.ts';
 
-export const PAGE = 'docs/guides/ansible-disks.md';
+export const PAGE = 'docs/reference/ansible-machines.md';
 
 const DISK =
   /(?<![\w/])\/dev\/(?:(?:[shv]|xv)d[a-z]{1,2}(?=\d*(?![\w/]))|nvme\d+n\d+|disk\/by-(?:id|path)\/(?!dm-|md-|lvm-)[\w.:+@-]*\w)/g;

@@ -3,7 +3,6 @@ import { distinct } from '../../../core/lists.ts';
 import { shortList } from '../../../core/text/wording.ts';
 import { matchesText } from '../../../core/user-files/file-patterns.ts';
 import { type Booted, inGuest } from '../provisioning/booted.ts';
-import { PAGE } from './device-names.ts';
 
 /**
  * Prints records, each with its kind in the first line: the devices, fstab, the rules in effect, and the units of no
@@ -25,7 +24,7 @@ done | xargs -rd '\\n' realpath | sort -u | while read -r file; do
 done`;
 
 /** A note on the uses of udev that `refuseUdevUse` cannot detect. */
-export const UDEV_NOTE = `the machines have no udev, which a package's unit or a rule's script may need for a disk (${PAGE}#udev)`;
+export const UDEV_NOTE = `the machines have no udev, which a package's unit or a rule's script may need for a disk (docs/reference/ansible-machines.md#udev)`;
 
 /**
  * Refuses a project whose disks need udev. A machine has none, so a boot would keep a service down that a server starts.
@@ -55,7 +54,9 @@ export async function refuseUdevUse({
   throw new HarnessError(
     'PROVISION',
     `a machine has no udev, but the project needs it on ${listOf('machine')}: ${plan.mask(listOf('use'))}`,
-    { hint: `Leave that out in the test. ${PAGE}#udev lists what to use instead.` },
+    {
+      hint: `Leave that out in the test. docs/reference/ansible-machines.md#udev lists what to use instead.`,
+    },
   );
 }
 

@@ -21,7 +21,6 @@ import { CONTROLLER } from '../plan.ts';
 import { registriesOf, sourceOf } from '../surroundings/sources.ts';
 import type { Inventory, InventoryHost } from './inventory.ts';
 import type { ProjectOptions } from './options.ts';
-import { WORDING } from './wording.ts';
 
 type NetworkOptions = Pick<
   ProjectOptions,
@@ -223,4 +222,4 @@ function subnetOf(text: string, device = 'eth0'): MachineSubnet {
 }
 
 const networkError = (message: string): UsageError =>
-  new UsageError(message, { hint: `See ${WORDING.page}#hosts-and-addresses.` });
+  new UsageError(message, { hint: 'See docs/reference/ansible.md#hosts-and-addresses.' });

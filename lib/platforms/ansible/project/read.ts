@@ -107,7 +107,7 @@ export function readProject(
 }
 
 const severalValues = (path: string): string =>
-  `$${path} has several values in your plays and roles, and Blackstart may have taken the wrong one. Refer to a variable that has only one (docs/guides/ansible.md#variables-and-the-vault)`;
+  `$${path} has several values in your plays and roles, and Blackstart may have taken the wrong one. Refer to a variable that has only one (docs/reference/ansible.md#variables-and-the-vault)`;
 
 interface Parts extends FoundFiles, Pick<ProjectPlan, 'inventory' | 'hosts'> {
   readonly newMachines: readonly string[];

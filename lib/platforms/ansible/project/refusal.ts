@@ -7,7 +7,6 @@ import { ProjectRejectedError } from '../../../model/deployment/project.ts';
 import { controllerRemedy, PAGE } from '../controller/requirements.ts';
 import { MAX_HOSTS } from './inventory.ts';
 import { type MaybeSecret, secretsAmong } from './variables.ts';
-import { WORDING } from './wording.ts';
 
 /** Why ask.py has no answer. */
 export interface Refused extends MaybeSecret {
@@ -83,7 +82,7 @@ function hintFor(text: string): string {
   if (/not a valid attribute for a Play/.test(text))
     return 'A playbook is a list of plays, each with `hosts`. Tasks belong below `tasks`.';
   if (/not (be )?found|couldn't resolve|could not find|unable to retrieve/i.test(text))
-    return `Ansible has only a copy of the project. Install roles and collections into it, such as with \`ansible-galaxy role install -r requirements.yml -p roles\`, or add their place to \`folders\`; see ${WORDING.page}#files. If they need another version of Ansible, set \`controller\`.`;
+    return `Ansible has only a copy of the project. Install roles and collections into it, such as with \`ansible-galaxy role install -r requirements.yml -p roles\`, or add their place to \`folders\`; see docs/reference/ansible.md#files. If they need another version of Ansible, set \`controller\`.`;
   return 'Fix that file. Ansible reads it without a network, and has only the variables in `environment` and the files in `folders`.';
 }
 
@@ -131,7 +130,7 @@ export function unsupportedError({ version, missing, error }: Unsupported): Harn
     'INVENTORY',
     `Blackstart does not work with ansible-core ${version}: in a trial playbook, its hook could not ${missing}${cause}`,
     {
-      hint: `Use ansible-core 2.15 to 2.21: put \`ansible-core>=2.15,<2.22\` into the requirements of \`controller\` in place of the pinned version, or choose another image. Without \`controller\`, the built-in Ansible runs (${PAGE}#versions).`,
+      hint: `Use ansible-core 2.15 to 2.21: put \`ansible-core>=2.15,<2.22\` into the requirements of \`controller\` in place of the pinned version, or choose another image. Without \`controller\`, the built-in Ansible runs (docs/reference/ansible.md#versions).`,
     },
   );
 }

@@ -33,18 +33,18 @@ const options = z.strictObject({
   rollout: file
     .exactOptional()
     .describe(
-      'A shell script that applies a change to the running project, in the gate and in the step `apply` (docs/guides/apply.md). Default: docker compose up.',
+      'A shell script that applies a change to the running project, in the gate and in the step `apply` (docs/reference/steps.md#apply). Default: docker compose up.',
     ),
   diskSize: diskSize
     .exactOptional()
     .describe(
-      'The size of each machine’s disk, which it may fill. Default: thin disks of at least 64GiB; see docs/guides/compose.md.',
+      'The size of each machine’s disk, which it may fill. Default: thin disks of at least 64GiB; see docs/reference/compose.md#disks.',
     ),
   machines: z
     .record(z.string().regex(/^[a-zA-Z0-9][\w-]*$/), machineSchema)
     .exactOptional()
     .describe(
-      'Machines with several containers, by name; see docs/guides/compose.md. Default: each container is a machine.',
+      'Machines with several containers, by name; see docs/reference/compose.md#machines. Default: each container is a machine.',
     ),
 });
 

@@ -178,4 +178,6 @@ const inWords = (name: string): string =>
   name === MACHINES_NETWORK ? 'the machines' : `the network ${name}`;
 
 const networkError = (message: string): UsageError =>
-  new UsageError(message, { hint: 'docs/guides/compose.md describes the networks of a run.' });
+  new UsageError(message, {
+    hint: 'docs/reference/compose.md#networks describes the networks of a run.',
+  });

@@ -72,6 +72,6 @@ export interface ReadProject {
 /** A change that could be applied on a real server, but not in a run. It does not mean that the change is wrong. */
 export class NotApplicable extends UsageError {
   constructor(why: string) {
-    super(why, { hint: 'docs/guides/apply.md lists what a run cannot apply.' });
+    super(why, { hint: 'docs/reference/steps.md#apply lists what a run cannot apply.' });
   }
 }

@@ -117,7 +117,7 @@ export async function writesOffDisk(
     observed,
     holds: false,
     remedy:
-      'docs/reference/proofs.md lists the places that the fault does not reach, each with its remedy. For a backup, see docs/guides/backups.md.',
+      'docs/reference/verdicts.md#what-a-pass-proves lists the places that the fault does not reach, each with its remedy. For a backup, see docs/guides/runbooks.md#restore-a-backup.',
   });
   if (found === 'late') return [failed(`it could not be checked in ${CHECK_WITHIN_MS / 1_000} s`)];
   const [first, ...more] = [...found.value.output.matchAll(/^(\d+) (\/.*)$/gm)]

@@ -110,7 +110,7 @@ function checkRepeat({ repeat, fault, until, target: { order } }: Injection, ent
   if (repeat === undefined) return;
   const refuse = (wanted: string, found: string): never => {
     throw new UsageError(`${entry}: expected \`repeat\` only with ${wanted}, found ${found}`, {
-      hint: 'Write one entry for each time instead. docs/guides/scenarios.md describes `repeat`.',
+      hint: 'Write one entry for each time instead. docs/reference/scenario-files.md describes `repeat`.',
     });
   };
   if (isStep(fault.kind)) refuse('a fault', `the step ${fault.kind}`);

@@ -108,7 +108,7 @@ export function adviceSummary(report: AdviceReport): string {
   const changes = plural(length, 'change');
   if (report.outages.length === 0) return 'There is no advice, because no outage was measured.';
   if (report.advice.length === 0) {
-    return 'None of the settings that Blackstart knows would shorten these outages (see docs/guides/advise.md).';
+    return 'None of the settings that Blackstart knows would shorten these outages. It knows only the settings of its built-in systems (see docs/guides/advise.md).';
   }
   if (length === 0) return 'The gate did not confirm any change as faster and free of data loss.';
   return report.advice.some(({ proven }) => proven !== undefined)

@@ -1,7 +1,7 @@
 import { runNames } from '../../../history/stored-names.ts';
 import type { ReplayReport } from './console.ts';
 
-/** A replay as JSON; docs/guides/explore.md lists its fields. */
+/** A replay as JSON; docs/reference/formats.md lists its fields. */
 export const replayJson = (report: ReplayReport): object => {
   const { differences, comparison, is, ...rest } = report;
   return {

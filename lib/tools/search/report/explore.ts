@@ -177,7 +177,7 @@ export function exploreExitCode({ endedBy, runs }: Pick<Exploration, 'endedBy' |
   return runs.some(({ verdict }) => verdict === 'pass') ? 0 : 2;
 }
 
-/** A search as JSON; docs/guides/explore.md lists its fields. */
+/** A search as JSON; docs/reference/formats.md lists its fields. */
 export function exploreJson(report: ExplorationReport): object {
   const { violation } = report;
   return {

@@ -53,7 +53,7 @@ export const stepLine = ({ what, shown, runs, enough }: Step): string =>
 const lasting = (schedule: readonly Injection[]): number =>
   sum(schedule, ({ fault }) => fault.lastsMs);
 
-/** A shrink as JSON; docs/guides/explore.md lists its fields. */
+/** A shrink as JSON; docs/reference/formats.md lists its fields. */
 export const shrinkJson = (report: ShrinkReport): object => {
   const { outcome, violation, repeats, seed, runs, steps, before, file, replay, folder } = report;
   return {

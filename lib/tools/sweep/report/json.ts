@@ -11,7 +11,7 @@ export const planJson = ({ runs, timer, ...plan }: SweepPlan): object => ({
   planned: runs.map(({ afterMs, seed }) => ({ afterMs, seed })),
 });
 
-/** A sweep as JSON (see docs/guides/sweep.md). An unknown value is null, or has no point. */
+/** A sweep as JSON (see docs/reference/formats.md). An unknown value is null, or has no point. */
 export const sweepJson = ({ plan, runs, curves, verdict }: SweepReport): object => ({
   ...planJson(plan),
   verdict,
