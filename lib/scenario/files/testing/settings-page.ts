@@ -27,7 +27,7 @@ const FAULTS: Readonly<Record<string, string>> = {
   kill: `Sends SIGKILL to the services, and starts them again later. Peers see their connections close at once, and the page
 cache survives.`,
   crash: `Sends SIGKILL to one program inside the services, such as a single daemon. The service's own supervisor is expected to
-[restart it](measures.md#restarts).`,
+[restart it](measures-recovery.md#restarts).`,
   stop: 'Stops the services cleanly, as an operator does before maintenance, and starts them again later.',
   restart: 'Stops the services cleanly and starts them again at once, like `systemctl restart`.',
   pause: `Freezes the processes of the services, or [one program](faults.md#one-program-of-a-service) in them. Their connections stay
@@ -75,7 +75,7 @@ cluster may repair or reject such a node, and must not serve wrong data.`,
   'clock-skew': `Makes the wall clock of the machines jump or drift, and corrects it later; set \`jumpMs\`, \`drift\` or both. Monotonic
 clocks do not change, and neither does the time of programs that bypass the C library, such as Go programs.`,
   'disk-full': `Fills the disk of the machines, so that writes fail with ENOSPC while reads still work. Healing frees the space. A
-service that has exited [may stay down](measures.md#restarts).`,
+service that has exited [may stay down](measures-recovery.md#restarts).`,
   'disk-read-only':
     'Makes the file system of the machines read-only, so that writes fail with EROFS. Healing reboots the machines.',
   'disk-slow':
@@ -83,10 +83,10 @@ service that has exited [may stay down](measures.md#restarts).`,
   'disk-stall': `Makes the disk of the machines stop responding, as during a controller reset. No request fails, and all of them
 complete when the stall ends.`,
   'disk-error': `Makes requests to the disk of the machines fail with EIO. Healing reboots a machine whose file system no longer accepts
-writes. A service that has exited [may stay down](measures.md#restarts).`,
+writes. A service that has exited [may stay down](measures-recovery.md#restarts).`,
   'cpu-starve': 'Limits the CPU time of the services, like a noisy neighbour or CPU steal.',
   'memory-squeeze':
-    'Limits the memory of the services. A service that needs more is killed, and [may stay down](measures.md#restarts).',
+    'Limits the memory of the services. A service that needs more is killed, and [may stay down](measures-recovery.md#restarts).',
   upgrade:
     'Replaces the image of one machine after another, and keeps the data. See [upgrades](../guides/versions.md#test-an-upgrade).',
   none: 'Does nothing, and proves that the same processes run before and after. Use it for a control run.',
