@@ -24,7 +24,7 @@ export function runCommand(exit: (code: number) => void): Command {
   const command = new Command('run')
     .argument(
       '[scenario...]',
-      'names from `blackstart list`, YAML or JSON files, or folders (default: blackstart.yaml, or else all)',
+      'names from `blackstart list`, YAML or JSON files, FILE#NAME, or folders (default: blackstart.yaml, or else all)',
     )
     .option('--seed <number>', 'seed for all random choices of the run', wholeNumber)
     .option(
