@@ -19,3 +19,12 @@ test('a static init, or a process that has just exited, does not count', () => {
   const others = [processOf('docker-init', 600, '/init'), processOf('probe', 90_000, '')];
   expect(() => assertSkewable('a/db', [...others, processOf('db', 400, LOADED)])).not.toThrow();
 });
+
+test('a Go program is refused although it has loaded the library, and a C program is not', () => {
+  const catching = (signals: string) => [
+    { status: `Name:\tserver\nSigCgt:\t${signals}\n`, maps: LOADED },
+  ];
+  // The masks of containerd and of HAProxy.
+  expect(() => assertSkewable('a/db', catching('fffffffd7fc1feff'))).toThrow('does not use it');
+  expect(() => assertSkewable('a/db', catching('0000000100716a03'))).not.toThrow();
+});

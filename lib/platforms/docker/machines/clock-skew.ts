@@ -45,6 +45,12 @@ export interface ProcessFiles {
 const INIT = /^Name:\s*(docker-init|tini|tini-static|dumb-init)$/m;
 
 /**
+ * A Go program may load the library, but reads the time without it. Its runtime handles the real-time signals 37 to 64,
+ * which other servers leave alone. See `sigtable` in Go's src/runtime.
+ */
+const GO_RUNTIME = /^SigCgt:\s*f{7}/m;
+
+/**
  * Refuses `clock-skew` unless the service's server has loaded the library of that fault. The proof cannot show this,
  * because it runs `date`. The server is taken to be the process with the most memory, because a shell that has started
  * a static program has the library too.
@@ -53,12 +59,13 @@ export function assertSkewable(service: string, processes: readonly ProcessFiles
   const [server] = processes
     .filter(({ status, maps }) => maps.trim() !== '' && !INIT.test(status))
     .toSorted((one, other) => residentKiB(other) - residentKiB(one));
-  if (server === undefined || server.maps.includes('wrong-clock')) return;
+  if (server === undefined) return;
+  if (server.maps.includes('wrong-clock') && !GO_RUNTIME.test(server.status)) return;
   const [, program] = /^Name:\s*(.*)/m.exec(server.status) ?? [];
   throw new UsageError(
-    `clock-skew: expected a program in ${service} that loads the library of this fault, found ${program}, which does not`,
+    `clock-skew: expected a program in ${service} that loads the library of this fault, found ${program}, which does not use it`,
     {
-      hint: 'The fault cannot affect a static program, a container inside a machine, or a service that sets or clears LD_PRELOAD. Choose another target.',
+      hint: 'The fault cannot affect a static program, a Go program, a container inside a machine, or a service that sets or clears LD_PRELOAD. Choose another target.',
     },
   );
 }
