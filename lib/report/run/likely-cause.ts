@@ -96,9 +96,10 @@ function lossTexts(report: Report): readonly string[] {
       `the lost writes begin with ${entryName(fault, index)}, before the fault: ${who} acknowledged them from ${sinceFault(loss.from, report)} until ${sinceFault(loss.to, report)}${kept}`,
     ];
   }
+  const lengthMs = Math.max(from, loss.to) - loss.from;
   const when =
     loss.to <= from + IN_FLIGHT_MS
-      ? `in the ${formatMs(Math.max(from, loss.to) - loss.from)} before the fault took effect`
+      ? `${lengthMs < 1 ? 'just' : `in the ${formatMs(lengthMs)}`} before the fault took effect`
       : `from ${loss.from < from ? 'before the fault' : sinceFault(loss.from, report)} until ${sinceFault(loss.to, report)}`;
   return [`${who} acknowledged the lost writes ${when}${kept}`];
 }
