@@ -69,7 +69,9 @@ export function previewReport(preview: GatePreview, { colour }: ColourOptions): 
       : `candidate ${versions.candidate} (${candidate}) against ${versions.baseline} (${baseline})`;
   const diff =
     patchLines > PATCH_LINES
-      ? [`the diff has ${patchLines} lines, so only the gate's report has it, as candidate.diff`]
+      ? [
+          `the diff has ${patchLines} lines, so it is not printed; a gate with runs saves it as candidate.diff`,
+        ]
       : patches();
   const details = [
     '',

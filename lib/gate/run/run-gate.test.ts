@@ -172,7 +172,7 @@ describe('a harmful change', () => {
     expect(judgement).toMatchObject({
       kind: 'fail',
       because:
-        'regression: rto.redundancy of set, fault 1 (a, fault 1) rises from 7.01 s (baseline) to 62.01 s (candidate), which is more than the margin allows',
+        'regression: rto.redundancy of set, fault 1 (a, fault 1) rises from 7.00 s (baseline) to 62.00 s (candidate), which is more than the margin allows',
     });
     expect(samplesOf('candidate')).toEqual([2, 0, 0, 0, 0, 0]);
     expect(tookMs).toBeLessThan(3 * MINUTE_MS);

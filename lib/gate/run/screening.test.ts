@@ -149,7 +149,7 @@ describe('with times of two kinds', () => {
     const { kind, because } = await gate(twoKinds(35_000));
     expect([kind, because]).toEqual([
       'fail',
-      expect.stringMatching(/longer kind of recovery\) rises from 20.01 s .* to 35.01 s/),
+      expect.stringMatching(/longer kind of recovery\) rises from 20.00 s .* to 35.00 s/),
     ]);
   });
 

@@ -1,11 +1,12 @@
 import { median } from '../../core/lists.ts';
-import type { Span } from '../../judge/statistics/sample.ts';
+import { plural } from '../../core/text/wording.ts';
 import { formatValue } from '../../judge/verdict/format-value.ts';
+import { amountOf } from '../../judge/verdict/measure.ts';
 import { RUN_IT_AS_IT_IS } from '../diff/summary.ts';
 import { type GatePlan, isScreening } from '../plan/plan.ts';
 import { blocksPass, type Comparison } from './comparison.ts';
 import type { GateRun } from './gate-run.ts';
-import { nameOf, ofArm, runsOf, type Series, spansOf } from './groups.ts';
+import { nameOf, ofArm, runsOf, type Series, type Value } from './groups.ts';
 import type { Conclusion, GateJudgement } from './judgement.ts';
 import { labelOf } from './outcome.ts';
 import { kindsOf } from './time-kinds.ts';
@@ -43,7 +44,7 @@ export function conclude(found: Found, plan: GatePlan, runs: readonly GateRun[])
   const samples = ofArm(runs, 'candidate').flatMap((run) => run.samples).length;
   const reused = runs.flatMap((run) => run.samples).filter((one) => one.isReused).length;
   const earlier = reused > 0 ? `; ${reused} samples of the baseline are from earlier runs` : '';
-  const seen = `in ${samples} samples. ${isScreening(plan) ? screenedTimesOf(found.comparisons) : timesOf(found.comparisons)}${earlier}`;
+  const seen = `in ${plural(samples, 'sample')}. ${isScreening(plan) ? screenedTimesOf(found.comparisons) : timesOf(found.comparisons)}${earlier}`;
   const [failure, ...others] = found.baselineFailures;
   if (failure === undefined) {
     const because = `no regression ${seen}`;
@@ -71,7 +72,7 @@ function regressionReason(
     const { measure, of, scenario } = worse;
     const [before, after] = [of.baseline, of.candidate].map((all) =>
       kindsOf(all)
-        .map((kind) => formatMedian(measure, spansOf(kind)))
+        .map((kind) => formatMedian(measure, kind))
         .join(' or '),
     );
     const because = `regression: ${named(worse)} rises from ${before} (baseline) to ${after} (candidate), which is more than the margin allows`;
@@ -87,11 +88,12 @@ function regressionReason(
   };
 }
 
-function formatMedian(measure: Series['measure'], spans: readonly Span[]): string {
-  const atMost = median(spans.map((span) => span.atMost));
-  return Number.isFinite(atMost)
-    ? formatValue(measure, atMost)
-    : `more than ${formatValue(measure, median(spans.map((span) => span.atLeast)))}`;
+/** The median of the measured values, as in the table of comparisons. */
+function formatMedian(measure: Series['measure'], values: readonly Value[]): string {
+  const findings = values.flatMap(({ span, finding }) => (span === undefined ? [] : finding));
+  const atLeast = median(findings.map(amountOf));
+  const atMost = median(findings.map((one) => (one.status === 'known' ? one.value : Infinity)));
+  return `${atLeast === atMost ? '' : 'more than '}${formatValue(measure, atLeast)}`;
 }
 
 function inconclusiveReason(found: Found, runs: readonly GateRun[]): Reason | undefined {
@@ -154,7 +156,7 @@ function screenedTimesOf(comparisons: readonly Comparison[]): string {
   const times = comparisons.some(({ measure }) => measure.unit === 'ms')
     ? ', such as a recovery that is clearly slower than the margin allows'
     : '';
-  return `They rule out a problem that a fault causes every time${times}; --thorough also looks for an occasional problem, and proves the margin`;
+  return `That rules out a problem that a fault causes every time${times}; --thorough also looks for an occasional problem, and proves the margin`;
 }
 
 /** What a proof has shown about recovery times, and what it has not. */

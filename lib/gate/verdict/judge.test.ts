@@ -148,7 +148,7 @@ test('a failure by a time also names lost writes and what stayed down', () => {
   const worst = { ...recoversIn(10_000), ...lost(3), unrecovered: 'a/db is down' };
   const { because, next } = gateOf(times(4, lost(0)), slow.with(0, worst));
   expect(because.split('. ')).toEqual([
-    expect.stringContaining('rises from 5.01 s (baseline) to 10.01 s (candidate)'),
+    expect.stringContaining('rises from 5.00 s (baseline) to 10.00 s (candidate)'),
     'Under the candidate, a/db is down',
     expect.stringMatching(
       /^Also seen, though the difference may be random: .* writes are lost in 1 of 1 runs/,

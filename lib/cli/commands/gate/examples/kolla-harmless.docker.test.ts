@@ -6,6 +6,6 @@ beforeAll(async () => void (await setUpCompose()));
 test('a comment in a start script is run, and passes', GATE_WITHIN, async () => {
   expect(await gateExample('kolla', 'harmless', '--scenario', 'db-failover')).toEqual({
     verdict: 'pass',
-    because: expect.stringMatching(/^no regression in \d+ samples/),
+    because: expect.stringMatching(/^no regression in \d+ sample/),
   });
 });

@@ -6,6 +6,6 @@ beforeAll(async () => void (await setUpCompose()));
 test('a new variable passes', GATE_WITHIN, async () => {
   expect(await gateExample('patroni', 'harmless', '--scenario', 'store-failover')).toEqual({
     verdict: 'pass',
-    because: expect.stringMatching(/^no regression in \d+ samples/),
+    because: expect.stringMatching(/^no regression in \d+ sample/),
   });
 });
