@@ -70,6 +70,38 @@ test("the candidate is not also tested with the baseline's software", async () =
   expect(stdout).toContain('samples: one of each fault of blackout, and more');
 });
 
+test.for([
+  ['an upgrade', 'controller: { requirements: requirements.txt }', 0],
+  ['another change', '', 2],
+] as const)(
+  'a collection for each release is a part of the tool only in an upgrade: %s',
+  async ([, more, code]) => {
+    const role = 'ansible_collections/site/ha/roles/db/defaults/main.yml';
+    const releases = temporaryFolder({ [`1/${role}`]: 'workers: 2', [`2/${role}`]: 'workers: 3' });
+    const fileFor = (release: number, own = '') =>
+      projectFile(`folders: [., ${releases}/${release}]\n    upgrade: sh tool "$@"\n    ${own}`);
+    const top = temporaryFolder(
+      Object.fromEntries(
+        Object.entries({ old: fileFor(1), new: fileFor(2, more) }).flatMap(([name, file]) =>
+          Object.entries({
+            ...BASELINE,
+            'blackstart.yaml': file,
+            'requirements.txt': '--no-index',
+          }).map(([path, text]) => [`${name}/${path}`, text]),
+        ),
+      ),
+    );
+    const { status, stdout, stderr } = await runInProcess(
+      ['gate', '--baseline', join(top, 'old'), '--dry-run'],
+      { cwd: join(top, 'new') },
+    );
+    expect(status, stdout + stderr).toBe(code);
+    expect(stdout).toMatch(
+      code === 0 ? /upgrade: runs in the rehearsal/ : /not judged: .* workers/,
+    );
+  },
+);
+
 test('both dry runs name a missing image', async () => {
   const change = { 'blackstart.yaml': projectFile('containerImages: [example.com/absent/*:2]') };
   const message = "expected an image example.com/absent/*:2 in this host's Docker";

@@ -9,6 +9,7 @@ import { outlinesOf } from '../project/answers.ts';
 import { copiedFiles } from '../project/copy.ts';
 import { sourceOf } from '../project/layout.ts';
 import { taskMasker } from '../provisioning/masks.ts';
+import { upgradedSetting } from '../provisioning/upgrade.ts';
 import { compareParts, UNUSED } from './compare-parts.ts';
 import { comparePieces, type Side, type Sides } from './compare-pieces.ts';
 import type { Outline } from './outline.ts';
@@ -16,15 +17,19 @@ import { nearName, versionOf } from './usage.ts';
 
 type Version = Pick<AnsiblePlan, 'provisioner' | 'secrets' | 'clientFolders'>;
 
+/** A collection outside the project. In an upgrade it belongs to the tool, like the packages that pip installs. */
+const INSTALLED_COLLECTION = /^\.\.\/(.*\/)?ansible_collections\//;
+
 /** Splits the differences of copied files into plays, tasks and variables. Each version's own Ansible parses them. */
 export function changedParts(
   baseline: Version,
   candidate: Version,
   differences: readonly Difference[],
 ): ChangedParts {
-  const changed = differences.filter(
-    ({ file }) => !isOfClient(file, baseline) && !isOfClient(file, candidate),
-  );
+  const isUpgrade = upgradedSetting(baseline.provisioner, candidate.provisioner) !== undefined;
+  const changed = differences
+    .filter(({ file }) => !isOfClient(file, baseline) && !isOfClient(file, candidate))
+    .filter(({ file }) => !(isUpgrade && INSTALLED_COLLECTION.test(file)));
   const names = changed.map(({ file }) => file);
   const [before, after] = [
     locate(baseline.provisioner, names),

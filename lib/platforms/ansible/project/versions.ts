@@ -9,7 +9,8 @@ import { type IdentifyImage, OWN_IMAGE } from '../../../model/cluster/image-name
 import { changedKeys, describeKey, withValueAt } from '../../../model/deployment/changed-keys.ts';
 import type { Compared, Fingerprint, Inputs, Version } from '../../../model/deployment/versions.ts';
 import { takenFromShell } from '../controller/environment.ts';
-import { whyNoUpgrade } from '../provisioning/upgrade.ts';
+import type { Provisioner } from '../plan.ts';
+import { upgradedSetting, whyNoUpgrade } from '../provisioning/upgrade.ts';
 import { isImageOf } from '../surroundings/sources.ts';
 import { copiedFiles, notableFolders } from './copy.ts';
 import type { ProjectPlan } from './read.ts';
@@ -87,11 +88,22 @@ export function compareProjects(old: Version<ProjectPlan>, now: Version<ProjectP
       reason: 'each version provisions its own',
     }),
   );
-  const reason = whyNoUpgrade(old.plan.provisioner, now.plan.provisioner);
-  const lacking: readonly Difference[] = reason
-    ? [{ file: PROJECT_FILE, setting: 'upgrade', change: 'missing', status: 'not judged', reason }]
-    : [];
-  return { before, differences: [...differences, ...lacking], changesRuns: differences.length > 0 };
+  return {
+    before,
+    differences: [...differences, ...upgradeIn(old.plan.provisioner, now.plan.provisioner)],
+    changesRuns: differences.length > 0,
+  };
+}
+
+/** Says that the rehearsal runs the command for upgrades, or that this command is missing. */
+function upgradeIn(old: Provisioner, now: Provisioner): readonly Difference[] {
+  const about = { file: PROJECT_FILE, setting: 'upgrade' };
+  const reason = whyNoUpgrade(old, now);
+  if (reason) return [{ ...about, change: 'missing', status: 'not judged', reason }];
+  const setting = upgradedSetting(old, now);
+  if (setting === undefined || now.upgrade === undefined) return [];
+  const because = `a change of \`${setting}\` is an upgrade`;
+  return [{ ...about, change: 'runs in the rehearsal', status: 'exercised', reason: because }];
 }
 
 export async function shardParts(
