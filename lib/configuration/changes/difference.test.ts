@@ -1,5 +1,5 @@
 import { expect, test } from 'vitest';
-import { briefDifferenceLines } from './difference.ts';
+import { differenceLine, summarized } from './difference.ts';
 
 const added = (file: string) =>
   ({ file, change: 'added', status: 'not judged', reason: 'no run reads it' }) as const;
@@ -7,9 +7,9 @@ const added = (file: string) =>
 test('many files that differ in the same way get one line, and the others keep theirs', () => {
   const many = Array.from({ length: 1200 }, (_, index) => added(`../collections/a/${index}.py`));
   const removed = { ...added('site.yml'), change: 'removed' };
-  expect(briefDifferenceLines([...many, removed, added('nova.conf')])).toEqual([
+  expect(summarized([...many, removed, added('nova.conf')]).map(differenceLine)).toEqual([
     'not judged: 1,201 files (../collections/, nova.conf): added (no run reads it).',
     'not judged: site.yml: removed (no run reads it).',
   ]);
-  expect(briefDifferenceLines(many.slice(0, 20))).toHaveLength(20);
+  expect(summarized(many.slice(0, 50))).toHaveLength(50);
 });

@@ -35,11 +35,11 @@ export function describeDifference({ file, line, setting, change }: Difference):
   return shortLine(parts.replaceAll(/\p{Cc}/gu, ' '), 800);
 }
 
-/** More files than this with the same change and reason get one line on a terminal. */
-const MOST_LISTED = 20;
+/** More files than this with the same change and reason get one line on a terminal, and in a comment. */
+const MOST_LISTED = 50;
 
-/** `differenceLine` for each difference, but one line for many files that differ in the same way. */
-export function briefDifferenceLines(differences: readonly Difference[]): readonly string[] {
+/** The differences, with one in place of many files that differ in the same way. */
+export function summarized(differences: readonly Difference[]): readonly Difference[] {
   const keyOf = (one: Difference): unknown =>
     (one.setting ?? one.line) === undefined
       ? [one.status, one.change, one.reason, one.next].join('\n')
@@ -47,11 +47,11 @@ export function briefDifferenceLines(differences: readonly Difference[]): readon
   const groups = Map.groupBy(differences, keyOf);
   return differences.flatMap((one) => {
     const all = groups.get(keyOf(one)) ?? [];
-    if (all.length <= MOST_LISTED) return differenceLine(one);
+    if (all.length <= MOST_LISTED) return one;
     if (one !== all[0]) return [];
     const folders = new Set(all.map(({ file }) => /^(\.\.\/)*[^/]*\/?/.exec(file)?.[0] ?? file));
     const file = `${plural(all.length, 'file')} (${shortList([...folders])})`;
-    return differenceLine({ ...one, file });
+    return { ...one, file };
   });
 }
 

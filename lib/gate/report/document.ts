@@ -1,9 +1,9 @@
 import { basename, relative } from 'node:path';
 import { describeTranslation } from '../../configuration/apply/translate.ts';
 import {
-  briefDifferenceLines,
   describeDifference,
   differenceLine,
+  summarized,
 } from '../../configuration/changes/difference.ts';
 import { distinct } from '../../core/lists.ts';
 import { formatMs } from '../../core/text/duration.ts';
@@ -106,7 +106,7 @@ function gateDocument(report: GateReport, rows = 0): Document {
     title: capitalized(formatChange(report)),
     verdict: { kind, because: reason },
     content: [
-      brief(list(briefDifferenceLines(notJudged(report.differences)), { prefix: '  ' })),
+      brief(list(summarized(notJudged(report.differences)).map(differenceLine), { prefix: '  ' })),
       kind !== 'pass' && brief(lists),
       screen,
       detail([
@@ -143,7 +143,8 @@ function change(report: GateReport): Content {
     changes.map(({ patch }) => figure(() => markedPatch(patch))),
   ];
   return [
-    list(report.differences.map(differenceLine)),
+    only(['html'], list(report.differences.map(differenceLine))),
+    only(['console', 'markdown'], list(summarized(report.differences).map(differenceLine))),
     lines.length > PATCH_LINES_IN_SIGHT ? fold('Changed lines', diff) : diff,
     list(syntaxLines(report.syntax), { title: 'Syntax' }),
     list(durability.map(formatDurabilityChange), { title: 'Durability' }),
@@ -157,7 +158,7 @@ const CHANGES_SHOWN = 3;
 
 /** The differences that the runs have used. All but the first few come last. */
 const changeItems = ({ differences }: GateReport): readonly ScreenItem[] =>
-  differences
+  summarized(differences)
     .filter(({ status }) => status === 'exercised')
     .map((one, index) => ({
       label: 'change',

@@ -1,6 +1,6 @@
 import { styleText } from 'node:util';
 import { describeTranslation, type Translation } from '../../configuration/apply/translate.ts';
-import { briefDifferenceLines } from '../../configuration/changes/difference.ts';
+import { differenceLine, summarized } from '../../configuration/changes/difference.ts';
 import { type ChangedSetting, isNotUnderstood } from '../../configuration/changes/settings.ts';
 import { printable } from '../../core/text/printable.ts';
 import { shortLine } from '../../core/text/short-line.ts';
@@ -80,7 +80,7 @@ export function previewReport(preview: GatePreview, { colour }: ColourOptions): 
       ? []
       : [`  version: ${versions.baseline} → ${versions.candidate}`]),
     ...describeBeside(preview.besideVersions).map((sentence) => `    ${sentence}.`),
-    ...briefDifferenceLines(preview.differences).map((line) => `  ${line}`),
+    ...summarized(preview.differences).map((one) => `  ${differenceLine(one)}`),
     ...(isMostlyDropped(read, caveats) && shrinksExistingFile(changes) ? [REPLACES_FILE_HINT] : []),
     ...syntaxLines(preview.syntax),
     '',
