@@ -3,6 +3,7 @@
 import { createHmac, randomBytes } from 'node:crypto';
 import {
   existsSync,
+  lstatSync,
   mkdirSync,
   readFileSync,
   realpathSync,
@@ -15,7 +16,7 @@ import { z } from 'zod';
 import { monotonicClock } from '../../core/async/clock.ts';
 import { codeOf, type UsageError } from '../../core/errors/errors.ts';
 import { filesBelow } from '../../core/user-files/digests.ts';
-import { contentsDigest } from '../../core/user-files/mounted-files.ts';
+import { contentsDigest, type MountedFile } from '../../core/user-files/mounted-files.ts';
 import { realPlace } from '../../core/user-files/paths.ts';
 import { fullName, imageMissing } from '../../model/cluster/image-name.ts';
 import type { Inputs } from '../../model/deployment/versions.ts';
@@ -169,9 +170,7 @@ export async function sightingsOf(
   const former = recorded.filter((key) => isAbsolute(key) && !files.has(key));
   return new Map<string, NamedSighting>([
     ...files,
-    ...former
-      .flatMap((path) => (existsSync(path) ? filesAt(path) : [[path, GONE] as const]))
-      .map(([path, one]) => [path, { ...one, isFormer: true }] as const),
+    ...former.map((path) => [path, { ...formerFile(path), isFormer: true }] as const),
     ...all
       .flatMap(({ fromShell = [] }) => [...fromShell])
       .map(([input, value]) => {
@@ -182,13 +181,19 @@ export async function sightingsOf(
   ]);
 }
 
-const GONE: Sighting = { value: undefined, sinceMs: 0 };
+/** A link is recorded as a link, so it is not followed. */
+function formerFile(path: string): Sighting {
+  const stats = orNothing(() => lstatSync(path));
+  return stats ? sightingOf({ path, stats }) : { value: undefined, sinceMs: 0 };
+}
 
 const filesAt = (path: string): readonly (readonly [string, Sighting])[] =>
-  filesBelow(dirname(path), basename(path)).map(([, file]) => [
-    file.path,
-    { value: contentsDigest(file), sinceMs: file.stats.ctimeMs },
-  ]);
+  filesBelow(dirname(path), basename(path)).map(([, file]) => [file.path, sightingOf(file)]);
+
+const sightingOf = (file: MountedFile): Sighting => ({
+  value: contentsDigest(file),
+  sinceMs: file.stats.ctimeMs,
+});
 
 async function imagesOf(all: readonly Inputs[]): Promise<Sightings> {
   const found = new Map<string, NamedSighting>();

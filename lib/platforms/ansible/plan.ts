@@ -13,6 +13,8 @@ export interface Provisioner {
   readonly controller: { readonly image: string } | BuiltController | undefined;
   /** Its values may be secrets. */
   readonly environment: Readonly<Record<string, string>>;
+  /** The names in `environment` whose values the topology gives itself. The others are from the shell. */
+  readonly fixedVariables?: readonly string[];
   /** The files of `root` that are copied. */
   readonly files: readonly string[];
   readonly emptyFolders: readonly string[];

@@ -32,5 +32,7 @@ test('a virtual environment with Ansible is an input as far as the requirements 
 
 test('a variable is an input only if its value comes from the shell', () => {
   vi.stubEnv('SITE_TOKEN', 'a');
+  // The file has this value, so the shell's does not matter.
+  vi.stubEnv('SITE', 'b');
   expect(takenWith([], ['SITE_TOKEN', 'SITE=b'])).toEqual({ $SITE_TOKEN: 'a' });
 });

@@ -52,7 +52,7 @@ export function environmentNotes(environment: Variables): readonly string[] {
  */
 export function takenFromShell(provisioner: Provisioner): ReadonlyMap<string, string> {
   const variables = Object.entries(provisioner.environment)
-    .filter(([name, value]) => process.env[name] === value)
+    .filter(([name]) => !provisioner.fixedVariables?.includes(name))
     .map(([name, value]) => [`$${name}`, value] as const);
   const unnamed = unnamedPackages(provisioner).join('\n');
   return new Map([

@@ -75,6 +75,7 @@ export function findFiles(options: ProjectOptions, sshKeys: readonly string[] = 
     ...vault,
     controller: controllerOf(options, sources.map(nameOf)),
     environment,
+    fixedVariables: (options.environment ?? []).flatMap((one) => /^[^=]*(?==)/.exec(one) ?? []),
     workingFolder: nameOf(folder),
     playbooks: playbooks.map((one) => (isCollectionPlaybook(one) ? one : nameOf(resolve(one)))),
     commands,

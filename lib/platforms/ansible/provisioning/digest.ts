@@ -43,7 +43,8 @@ function settingsOf(
   { provisioner, hosts, networks, namespaces }: AnsiblePlan,
   images: readonly string[],
 ) {
-  const { root: _, vaultPasswordFile: __, vaultIdentities: ___, ...options } = provisioner;
+  const { root: _, vaultPasswordFile: __, vaultIdentities: ___, ...rest } = provisioner;
+  const { fixedVariables: ____, ...options } = rest;
   return [
     FORMAT,
     { ...options, rollout: undefined, upgrade: undefined, copyOf: undefined },
