@@ -173,3 +173,29 @@ test.for<[Partial<Difference>, string, boolean]>([
     expect(kind).toBe(covers ? 'pass' : 'unknown');
   },
 );
+
+test('a gate that ended before any playbook calls no file unused', () => {
+  const difference = { file: 'a.cnf', change: 'changed', status: 'exercised', reason: '' } as const;
+  const unused = { ...difference, status: 'not judged' } as const;
+  const plan = simulatedPlan(
+    { scenarios: {} },
+    {
+      rehearsals: [{ name: 'rehearsal', limits: [], canRun: true }],
+      changedParts: {
+        topologies: [
+          {
+            versions: { baseline: 'baseline', candidate: 'candidate' },
+            files: [{ difference: unused, before: ['a.cnf'], after: ['a.cnf'] }],
+          },
+        ],
+        isWholeChange: true,
+        isDecidedEarly: true,
+      },
+    },
+  );
+  expect(differencesAsUsed([difference], { plan, runs: [] })).toEqual([difference]);
+  const provisioned = [{ version: 'candidate', marks: [] }];
+  expect(differencesAsUsed([difference], { plan, runs: [], provisioned })).toMatchObject([
+    { status: 'not judged' },
+  ]);
+});

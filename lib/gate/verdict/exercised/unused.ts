@@ -112,7 +112,8 @@ export function differencesAsUsed(
   runs: UsingRuns,
 ): readonly Difference[] {
   const parts = partsIn(runs);
-  if (parts.length === 0) return differences;
+  // If no playbook has run, nothing shows that a part is unused.
+  if (parts.length === 0 || (runs.runs.length === 0 && !isProvisioned(runs))) return differences;
   const files = new Set(parts.map(({ file }) => file));
   const early = (one: Difference): Difference =>
     one.status === 'not judged'
