@@ -78,22 +78,42 @@ export const partitionFault = fault({
     const affected = allMachines.filter(({ name }) =>
       cut.some(({ from, to }) => [from, to].includes(name)),
     );
-    const instant = await simultaneously(affected, clock, (machine, when) => {
-      const { name } = machine;
-      const from = cut.filter(({ to }) => to === name).map((direction) => direction.from);
-      const to = cut
-        .filter((direction) => direction.from === name)
-        .map((direction) => direction.to);
-      const { arp } = settings;
-      const rule = { kind: 'drop', from, to, ...(arp === undefined ? {} : { arp }) } as const;
-      return partOf(machine, 'network').impose(id, rule, when);
-    });
+    const imposeOn = (some: readonly Machine[]) =>
+      simultaneously(some, clock, (machine, when) => {
+        const { name } = machine;
+        const from = cut.filter(({ to }) => to === name).map((direction) => direction.from);
+        const to = cut
+          .filter((direction) => direction.from === name)
+          .map((direction) => direction.to);
+        const { arp } = settings;
+        const rule = { kind: 'drop', from, to, ...(arp === undefined ? {} : { arp }) } as const;
+        return partOf(machine, 'network').impose(id, rule, when);
+      });
+    const first = firstToCut(affected, cut);
+    const instant = await imposeOn(first);
+    const rest = affected.filter((one) => !first.includes(one));
+    if (rest.length > 0) await imposeOn(rest);
     return { ...instant, ...proofs };
   },
   heal: async ({ id, machines, others }) => {
     await allAfterSettled([...machines, ...others].map(async ({ network }) => network?.lift(id)));
   },
 });
+
+/**
+ * The machines whose rules come first: those that lose the clients, if their rules alone make the whole cut. Rules take
+ * effect some milliseconds apart. If a peer's came first, a primary would acknowledge writes that no replica can get.
+ */
+export function firstToCut<T extends Pick<Machine, 'name'>>(
+  affected: readonly T[],
+  cut: Cut,
+): readonly T[] {
+  const hasEnd = ({ from, to }: Direction, name: string) => from === name || to === name;
+  const first = affected.filter(({ name }) =>
+    cut.some((one) => hasEnd(one, name) && hasEnd(one, CLIENTS)),
+  );
+  return cut.every((one) => first.some(({ name }) => hasEnd(one, name))) ? first : affected;
+}
 
 /** The directions to cut, without those between machines that share no network. */
 function cutNow(
