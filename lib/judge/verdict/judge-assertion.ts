@@ -50,7 +50,8 @@ export function answer(question: Question, { history, gaps }: Evidence): Judgeme
   const isStated = gap.code === 'stall' && stall.kind === 'blurred';
   const why = !isOwn && rulesOutPass(gap) ? 'the run is inconclusive' : gap.because;
   // A system that never recovered during the recording is more than slow. The host alone cannot explain that.
-  const isHeldUp = isOwn && gap.isOfHost && found.status === 'known';
+  const hasEnded = found.status === 'known' || (found.status === 'censored' && found.isHealedFirst);
+  const isHeldUp = isOwn && gap.isOfHost && hasEnded;
   return {
     ...question,
     finding,

@@ -426,6 +426,27 @@ test('a stall is named as the cause of the unknown results that it has made', ()
     expect(judgements).toMatchObject([{ verdict: 'unknown', heldUpBy: 'host' }]);
 });
 
+test('a slow host is the cause of an unknown outage that ended with its fault, but not of one that never ended', () => {
+  const causeOf = (more: { isHealedFirst?: true }) => {
+    const subject = { workload: 'set', faultIndex: 0 };
+    const known = { subject, atLeast: LIMIT + 100, resolution: 10, evidence: [], note: '' };
+    const measure: Measure = {
+      name: 'm',
+      kind: 'timing',
+      stalls: 'blur',
+      unit: 'ms',
+      meaning: '',
+      of: () => [{ ...known, status: 'censored', ...more }],
+    };
+    const end: HistoryEvent = { t: 30_000, type: 'end', outcome: 'complete' };
+    const history = literalHistory([...FAULTS, watched(6_000, { cpuStealPercent: 50 }), end]);
+    const expect = [{ measure: 'm', atMost: LIMIT }];
+    return judge({ history, gaps: [], measures: [measure], expect }).judgements[0];
+  };
+  expect(causeOf({ isHealedFirst: true })).toMatchObject({ verdict: 'unknown', heldUpBy: 'host' });
+  expect(causeOf({})?.heldUpBy).toBeUndefined();
+});
+
 test('an overload and a late heal explain no more than their sum', () => {
   const healed: HistoryEvent = { t: 8_000, type: 'healed', index: 0, proofs: [] };
   expect(duration(LIMIT + 6_501, watched(6_000, { cpuStealPercent: 50 }), healed).kind).toBe(
