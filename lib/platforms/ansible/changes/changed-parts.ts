@@ -17,8 +17,12 @@ import { nearName, versionOf } from './usage.ts';
 
 type Version = Pick<AnsiblePlan, 'provisioner' | 'secrets' | 'clientFolders'>;
 
-/** A collection outside the project. In an upgrade it belongs to the tool, like the packages that pip installs. */
-const INSTALLED_COLLECTION = /^\.\.\/(.*\/)?ansible_collections\//;
+/** The folder with collections that has a file, if that folder is outside the project. */
+const collectionsOf = (file: string): string | undefined =>
+  /^\.\.\/(.*?\/)?ansible_collections\//.exec(file)?.[0];
+
+const allCollectionsOf = ({ provisioner }: Version): ReadonlySet<string | undefined> =>
+  new Set(provisioner.files.map((file) => collectionsOf(nearName(provisioner, file))));
 
 /** Splits the differences of copied files into plays, tasks and variables. Each version's own Ansible parses them. */
 export function changedParts(
@@ -27,9 +31,11 @@ export function changedParts(
   differences: readonly Difference[],
 ): ChangedParts {
   const isUpgrade = upgradedSetting(baseline.provisioner, candidate.provisioner) !== undefined;
+  // In an upgrade, a release's own collections belong to the tool, like the packages that pip installs.
+  const ofOneRelease = allCollectionsOf(baseline).symmetricDifference(allCollectionsOf(candidate));
   const changed = differences
     .filter(({ file }) => !isOfClient(file, baseline) && !isOfClient(file, candidate))
-    .filter(({ file }) => !(isUpgrade && INSTALLED_COLLECTION.test(file)));
+    .filter(({ file }) => !(isUpgrade && ofOneRelease.has(collectionsOf(file) ?? '')));
   const names = changed.map(({ file }) => file);
   const [before, after] = [
     locate(baseline.provisioner, names),
