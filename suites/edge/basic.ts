@@ -136,7 +136,7 @@ export const edgeTcp = chaos('edge-tcp', {
 
 /**
  * Clients that reach both masters have a second outage. The new one repeats its gratuitous ARP after
- * 5 s (garp_master_delay), and the old one takes them back up to 1.5 s later, after the heal.
+ * 5 s (garp_master_delay), and the old one takes them back up to 1.5 s later. The fault must outlast that.
  */
 const betweenMasters = rto.all.atMost(predictEdgeLoss('holder-silent').maxMs + seconds(1.5));
 
@@ -149,10 +149,10 @@ export const edgeSplitBrain = chaos('edge-split-brain', {
   topology: edge({ overlays: [variant('reannounce')] }),
   workloads: [requests()],
   schedule: [
-    at(0, partition({ lasts: seconds(7) }), role('primary')),
+    at(0, partition({ lasts: seconds(13) }), role('primary')),
     afterRecovery(partition({ lasts: seconds(7), clients: 'with-others' }), machine(1)),
     afterRecovery(partition({ lasts: seconds(7), clients: 'with-others' }), machine(3)),
-    afterRecovery(partition({ lasts: seconds(7), direction: 'out' }), machine(1)),
+    afterRecovery(partition({ lasts: seconds(13), direction: 'out' }), machine(1)),
   ],
   expect: [
     ofFault(1, betweenMasters),

@@ -87,7 +87,7 @@ export const galeraCuts = chaos('galera-cuts', {
   schedule: [
     at(seconds(1), partition({ lasts: DOWN_MS, shape: 'halves' }), all()),
     afterRecovery(partition({ lasts: seconds(12), shape: 'bridge' }), all()),
-    afterRecovery(partition({ lasts: seconds(12), direction: 'in' }), one()),
+    afterRecovery(partition({ lasts: seconds(12), direction: 'in' }), role('serving')),
   ],
   expect: [ofFault(1, rto.all.atMost(predicted.maxMs)), ...consistent],
 });

@@ -40,14 +40,11 @@ const returned = predictRabbitmqReturn({ cutMs: BRIDGE_MS });
 /** From the start of the bridge until full redundancy, if no node returns slowly. */
 export const BRIDGE_RETURN_MS = BRIDGE_MS + returned.maxMs - SLOW_RETURN_MS;
 
-/**
- * With three nodes, the smaller half is one node: at first the leader, on which the queue was
- * declared. A one-way partition acts like a two-way one, because TCP needs replies.
- */
+/** A one-way partition acts like a two-way one, because TCP needs replies. */
 const cuts = (replacedMs: number) => ({
   workloads: [messages],
   schedule: [
-    at(seconds(1), partition({ lasts: cutFor(replacedMs), shape: 'halves' }), all()),
+    at(seconds(1), partition({ lasts: cutFor(replacedMs) }), role('primary')),
     afterRecovery(partition({ lasts: cutFor(replacedMs), direction: 'in' }), role('primary')),
   ],
   timing,
@@ -63,7 +60,7 @@ const oneSideServes = (replacedMs: number) => [
 /** A mirrored queue of 3.13 does not reliably survive the further partitions of the quorum queue. */
 export const rabbitmqMirroredCuts = chaos('rabbitmq-mirrored-cuts', {
   ...cuts(silent.maxMs),
-  title: 'The nodes of a mirrored queue are partitioned into halves, and in one direction',
+  title: 'The leader of a mirrored queue is partitioned in both directions, and then in one',
   topology: rabbitmq(),
   expect: oneSideServes(silent.maxMs),
 });
@@ -88,7 +85,7 @@ export const rabbitmqLatePause = chaos('rabbitmq-late-pause', {
 export const rabbitmqQuorumCuts = chaos('rabbitmq-quorum-cuts', {
   ...cuts(elected.maxMs),
   title:
-    'The nodes of a quorum queue are partitioned into halves, in one direction, together with clients, and as a bridge',
+    'The nodes of a quorum queue are partitioned in both directions, in one direction, together with clients, and as a bridge',
   topology: rabbitmq({ queue: 'quorum' }),
   schedule: [
     ...cuts(elected.maxMs).schedule,

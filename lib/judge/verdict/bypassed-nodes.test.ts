@@ -110,3 +110,12 @@ test('a write that only the client’s cache has accepted does not count', () =>
   const history = historyOf([allOff], { due: 1_500, after: 5, f: 'write-unflushed' });
   expect(bypassedNodes(history).has('set')).toBe(false);
 });
+
+test('requests that go to the backends on purpose bypass nothing', () => {
+  const history = historyOf([{ ...allOff, fault: 'kill' }]);
+  const direct = workloads.map((one) => ({ ...one, settings: { to: 'each-backend' } }));
+  expect(bypassedNodes(history).size).toBe(1);
+  expect(bypassedNodes({ ...history, header: { ...history.header, workloads: direct } }).size).toBe(
+    0,
+  );
+});

@@ -24,7 +24,9 @@ export function bypassedNodes(history: History): ReadonlyMap<string, string> {
   const checks = history.events.of('end').at(-1)?.nodesOff ?? [];
   return new Map(
     history.header.workloads.flatMap((workload) => {
-      const { name, system } = workload;
+      const { name, system, settings } = workload;
+      // This workload is meant to go around the load balancer.
+      if (settings?.['to'] === 'each-backend') return [];
       const atEnd = checks.find((one) => one.workload === name)?.succeeded ?? 0;
       const count = succeededInSchedule(history, workload) + atEnd;
       if (count === 0) return [];
