@@ -79,8 +79,8 @@ export const exitCodes: Readonly<Record<VerdictKind, number>> = {
   error: 3,
 };
 
-/** The worst verdict of several runs. */
+/** The worst verdict of several runs. A failure was observed, so no error of another run hides it. */
 export function worst(kinds: readonly VerdictKind[]): VerdictKind {
-  const order: readonly VerdictKind[] = ['error', 'fail', 'unknown', 'skipped', 'pass'];
+  const order: readonly VerdictKind[] = ['fail', 'error', 'unknown', 'skipped', 'pass'];
   return order.find((kind) => kinds.includes(kind)) ?? 'unknown';
 }

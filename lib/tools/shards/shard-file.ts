@@ -43,7 +43,7 @@ export interface StoredShard<Results = unknown> extends Omit<ShardFile, 'results
   readonly results?: Results | undefined;
 }
 
-/** Whether every trial of a shard has a verdict. Such a shard is never continued. */
+/** Whether a shard has a verdict that further trials cannot change. Such a shard is never continued. */
 export const isFinal = ({ verdict }: Pick<ShardFile, 'verdict'>): boolean =>
   verdict !== undefined && verdict !== 'error';
 

@@ -43,8 +43,7 @@ export const combineExplorations: Combine<ShardExploration> = (shards, options) 
     return results === undefined ? [] : [{ ...results, verdict, from }];
   });
   const kinds = parts.flatMap(({ verdict, report }) => (report && verdict) ?? []);
-  // A violation in one shard is reported, whatever happened on the other hosts.
-  const verdict = kinds.includes('fail') ? 'fail' : worst(kinds);
+  const verdict = worst(kinds);
   const deciding = parts.find((part) => part.report && part.verdict === verdict);
   if (deciding?.report === undefined) return nothingToCombine(options);
   // The report takes the last run for the one that ended the search.

@@ -93,7 +93,7 @@ const shown = ({ folder }: StoredShard): string => relative(process.cwd(), folde
 /** A second attempt must not hide the failure of the first. */
 function worstOf(same: readonly StoredShard[]): readonly StoredShard[] {
   const kinds = same.flatMap(({ verdict }) => verdict ?? []);
-  const kind = kinds.includes('fail') ? 'fail' : worst(kinds.filter((one) => one !== 'error'));
+  const kind = worst(kinds.filter((one) => one !== 'error'));
   return [same.find(({ verdict }) => verdict === kind) ?? same[0] ?? []].flat();
 }
 

@@ -187,14 +187,17 @@ test('a second attempt at a shard does not hide the failure of the first', async
   expect(status).toBe(1);
 });
 
+test('a shard with a failure and an error has failed', async () => {
+  const reportOf = (position: number) => [failing, broken][position / 3] ?? passing;
+  expect(await shard(1, { reportOf })).toBe(1);
+});
+
 test('a trial that ended in an error is repeated, and the verdicts beside it are kept', async () => {
   for (const index of [2, 3]) await shard(index);
-  expect(
-    await shard(1, { reportOf: (position) => [failing, broken, passing][position / 3] ?? passing }),
-  ).toBe(3);
+  expect(await shard(1, { reportOf: (position) => (position === 3 ? broken : passing) })).toBe(3);
   expect((await merge()).status).toBe(3);
   expect(read('reports/merge-*/merge.html')).toContain('Docker &lt;died&gt;');
-  const reportOf = vi.fn(() => passing);
+  const reportOf = vi.fn(() => failing);
   expect(await shard(1, { reportOf })).toBe(1);
   expect(reportOf.mock.calls).toEqual([[3]]);
   expect((await merge()).stdout).toContain('fail: 1 of 7 trials');
@@ -336,8 +339,8 @@ test.for(['fail', 'unknown', 'error'] as const)(
   },
 );
 
-test('an error does not keep a failure from being named', () => {
+test('an error does not hide a failure, and both are named', () => {
   const { report } = merged('gate', undefined, withoutRuns('fail'));
-  expect(report.verdict).toBe('error');
-  expect(report.because).toContain('Also, the files say fail');
+  expect(report.verdict).toBe('fail');
+  expect(report.because).toMatch(/^the files say fail\. Also, shard \d .* has the verdict error/);
 });

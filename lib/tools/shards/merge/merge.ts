@@ -84,7 +84,7 @@ function worstVerdict(together: Conclusion, { shards, incomplete }: CheckedShard
     all.find((one) => one.verdict === kind)?.because;
   if (verdict !== 'fail' && verdict !== 'error' && incomplete !== undefined)
     return { verdict: 'unknown', because: incomplete };
-  const reasons = [of(verdict), verdict === 'error' ? of('fail') : undefined, incomplete];
+  const reasons = [of(verdict), verdict === 'fail' ? of('error') : undefined, incomplete];
   return { verdict, because: reasons.filter(Boolean).join('. Also, ') };
 }
 
