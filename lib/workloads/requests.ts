@@ -30,7 +30,7 @@ const optionsSchema = loadOptions.extend({
     })
     .exactOptional()
     .describe(
-      'For an attached project: a service and its port, such as http://web:80/healthz, or a port that it publishes on this host. A status below 500 is good. Default: no URL.',
+      'For an attached project: a service and its port, such as http://web:80/healthz, or a port that it publishes on this host. A status below 400 is a success. Default: no URL.',
     ),
 });
 

@@ -51,18 +51,15 @@ async function request(status: number) {
   return await client.invoke({ f: 'get', value: url });
 }
 
-test.each([200, 204, 301, 404, 499])(
-  'status %i is a success, because a server responded',
-  async (status) => {
-    expect(await request(status)).toEqual({
-      type: 'ok',
-      machine: 'web',
-      value: { backend: null, status, request: 'GET /health?deep=1' },
-    });
-  },
-);
+test.each([200, 204, 301])('status %i is a success', async (status) => {
+  expect(await request(status)).toEqual({
+    type: 'ok',
+    machine: 'web',
+    value: { backend: null, status, request: 'GET /health?deep=1' },
+  });
+});
 
-test.each([500, 502, 503])(
+test.each([404, 429, 500, 502, 503])(
   'status %i is not a success, but the request may have been processed',
   async (status) => {
     expect(await request(status)).toMatchObject({

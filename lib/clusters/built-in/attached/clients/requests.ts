@@ -12,8 +12,8 @@ import {
 const HTTP_PORT = 80;
 
 /**
- * GET requests to a URL of a project, with one persistent connection per client. The service is
- * unknown, so any status below 500 is a success, whatever the body.
+ * GET requests to a URL of a project, with one persistent connection per client. Any status below 400 is a success,
+ * whatever the body. A 404 is none, because some proxies answer so if they have no backend.
  */
 export const httpRequests = (project: AttachedProject): DataModel =>
   dataModelAt(
@@ -33,7 +33,7 @@ export const httpRequests = (project: AttachedProject): DataModel =>
 /** After a bad status, the request may have been processed. */
 function outcomeOf(status: number, machine: string): Outcome {
   const value = { backend: null, status };
-  if (status < 500) return { type: 'ok', machine, value };
+  if (status < 400) return { type: 'ok', machine, value };
   const error = { code: `HTTP_${status}`, message: 'error response from the server' };
   return { type: 'info', machine, value, error };
 }
