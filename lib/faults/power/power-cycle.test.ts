@@ -5,8 +5,8 @@ import { fateOf, proofOfCache } from './power-cycle.ts';
 const fates = (cache: Parameters<typeof fateOf>[0]) =>
   Array.from({ length: 30 }, (_, seed) => fateOf(cache, seededRandom(seed, 'drive')));
 
-test('the seed chooses reproducibly between keeping nothing, some and all', () => {
-  expect(new Set(fates('any').map((fate) => fate?.keptPercent))).toEqual(new Set([0, 50, 100]));
+test('the seed chooses reproducibly between keeping nothing and some, and never keeps all', () => {
+  expect(new Set(fates('any').map((fate) => fate?.keptPercent))).toEqual(new Set([0, 50]));
   expect(fates('any')).toEqual(fates('any'));
 });
 

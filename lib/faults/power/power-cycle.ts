@@ -37,7 +37,7 @@ const options = z.strictObject({
   driveCache: driveCache
     .exactOptional()
     .describe(
-      'What happens to unflushed writes in the drive cache: lost, torn (some sectors are kept, in any order), or saved by a battery. With any, the seed picks one of the three. Default: any.',
+      'What happens to unflushed writes in the drive cache: lost, torn (some sectors are kept, in any order), or saved by a battery. With any, the seed picks lost or torn. Default: any.',
     ),
   services: servicesOption,
   bmc: bmcPower
@@ -140,7 +140,7 @@ async function cutPower(
   return { ...active, prove: async () => [...(await active.prove()), ...ofDrives] };
 }
 
-const KEPT_PERCENT = { lost: [0], torn: [50], any: [0, 50, 100] } as const;
+const KEPT_PERCENT = { lost: [0], torn: [50], any: [0, 50] } as const;
 
 /** Chooses what happens to one drive's cache; undefined for a battery-backed cache. */
 export const fateOf = (cache: DriveCache, random: Random): CacheLossPolicy | undefined =>
