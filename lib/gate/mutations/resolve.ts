@@ -12,7 +12,7 @@ import { filesOf, type Mutation } from './mutation.ts';
 import type { DigestedMutation } from './table.ts';
 
 /** Increase it if the gate samples or decides differently. All mutations must then be measured again. */
-const METHOD_REVISION = 2;
+const METHOD_REVISION = 3;
 
 /** A mutation with its scenarios and its digest. */
 export interface ResolvedMutation extends DigestedMutation {

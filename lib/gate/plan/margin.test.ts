@@ -1,12 +1,5 @@
 import { expect, test } from 'vitest';
-import {
-  defaultMargin,
-  describeMargin,
-  formatMargin,
-  parseMargin,
-  screeningMargin,
-  withMargin,
-} from './margin.ts';
+import { defaultMargin, describeMargin, formatMargin, parseMargin, withMargin } from './margin.ts';
 
 const withNoise = { ...defaultMargin, allowsNoise: true } as const;
 
@@ -38,10 +31,4 @@ test('noise is allowed for only on request, and a formatted margin is parsed bac
 
 test.each(['', '10', '10%,5%', '1s,500ms', '-5%', 'much'])("'%s' is refused", (text) => {
   expect(() => parseMargin(text)).toThrow(`found '${text}'`);
-});
-
-test('the default gate states its wider margin for a loss', () => {
-  expect(describeMargin(screeningMargin)).toContain(
-    'a loss that the baseline has too may be 3 times as large',
-  );
 });

@@ -16,7 +16,7 @@ export interface Margin {
   readonly allowsNoise?: true;
   /** A share of a time's limit, to which the margin may grow. */
   readonly ofLimit?: number;
-  /** The share for a number of lost writes, if it is not `share`. */
+  /** The share for the lost writes of one pair of runs, if it is not `share`. */
   readonly ofLoss?: number;
   /** The share `ofLimit` for one time; see `marginWithin`. */
   readonly spareMs?: number;
@@ -30,8 +30,8 @@ export const defaultMargin: Margin = { share: 0.25, ms: 1_000 };
 
 /**
  * The default without `--thorough`. It is wider for a time far below its limit: with a limit of 60
- * s, a restart of 0.6 s may take 3 s, and one of 6 s may take 8.4 s. A loss may triple, because a
- * server that flushes once a second loses between 0 and 1 s of writes.
+ * s, a restart of 0.6 s may take 3 s, and one of 6 s may take 8.4 s. The losses of one pair may
+ * differ by a factor of 3, because a server that flushes once a second loses between 0 and 1 s of writes.
  */
 export const screeningMargin: Margin = { ...defaultMargin, ofLimit: 0.05, ofLoss: 2 };
 
@@ -84,16 +84,12 @@ export function parseMargin(text: string): Margin {
 }
 
 /** `10 % or 500 ms, whichever is more`. */
-export function describeMargin({ share, ms, ofLimit, ofLoss }: Margin): string {
+export function describeMargin({ share, ms, ofLimit }: Margin): string {
   const percent = `${Number((share * 100).toPrecision(3))} %`;
   if (share === 0) return formatMs(ms);
   if (ms === 0) return percent;
   const byLimit = ofLimit === undefined ? '' : '; a time far below its limit may grow more';
-  const loss =
-    ofLoss === undefined
-      ? ''
-      : `; a loss that the baseline has too may be ${1 + ofLoss} times as large`;
-  return `${percent} or ${formatMs(ms)}, whichever is more${byLimit}${loss}`;
+  return `${percent} or ${formatMs(ms)}, whichever is more${byLimit}`;
 }
 
 /** The margin in the format that `parseMargin` accepts. */

@@ -201,8 +201,8 @@ describe('with a loss of the baseline that nothing waives', () => {
     ...more,
   });
 
-  test('two samples pass a loss of the same order, and the pass names it', async () => {
-    expect(await gate(only(losing(45)))).toMatchObject({
+  test('two samples pass a loss within the margin, and the pass names it', async () => {
+    expect(await gate(only(losing(24)))).toMatchObject({
       kind: 'pass',
       because: expect.stringContaining('The baseline itself fails'),
       counts: [2],
@@ -230,16 +230,12 @@ describe('with a loss of the baseline that nothing waives', () => {
   });
 
   test('a soak test needs no second run', async () => {
-    const cuts = [1, 2, 3].map(() => losing(45, { isSoak: true }));
+    const cuts = [1, 2, 3].map(() => losing(24, { isSoak: true }));
     expect(await gate(only(...cuts))).toMatchObject({ kind: 'pass', counts: [1, 1, 1] });
   });
 
-  test('a loss that the files predict to grow gets no wider margin', async () => {
-    expect((await gate(only(losing(45, { risk: 'loss' })))).kind).toBe('fail');
-  });
-
-  test('a loss of more than three times as many writes fails', async () => {
-    expect((await gate(only(losing(70)))).kind).toBe('fail');
+  test.for([{}, { risk: 'loss' }] as const)('a doubled loss fails: %o', async (more) => {
+    expect((await gate(only(losing(40, more)))).kind).toBe('fail');
   });
 });
 

@@ -170,3 +170,23 @@ test('by default, a doubled failover of 2 s or more passes in at most 2 of 100 g
     }
   `);
 }, 120_000);
+
+/** A server that flushes once a second loses a random share of a second's writes. The candidate's second is longer. */
+function lossGates(factor: number): SimulatedFault[][] {
+  const random = seededRandom(1, `loss times ${factor}`);
+  const costs: SimulatedFault['costs'] = ({ arm }) => ({
+    rtoMs: 6_000,
+    lost: Math.ceil(100 * random.next() * (arm === 'candidate' ? factor : 1)),
+  });
+  return times(200, [[{ limitMs: 20_000, costs }]]);
+}
+
+test('by default, a random loss passes if it is unchanged, and seldom if it has grown', async () => {
+  const same = await verdictsOf(lossGates(1), 'default');
+  const twice = await verdictsOf(lossGates(2), 'default');
+  const fivefold = await verdictsOf(lossGates(5), 'default');
+  expect(same.pass).toBeGreaterThanOrEqual(97);
+  expect(same.fail).toBeLessThanOrEqual(1);
+  expect(fivefold.pass).toBeLessThanOrEqual(2);
+  expect({ same, twice, fivefold }).toMatchInlineSnapshot();
+}, 120_000);

@@ -5,16 +5,7 @@ import { isExcepted } from '../../model/cluster/health-check.ts';
 import { type Margin, marginIn } from '../plan/margin.ts';
 import type { GatePlan } from '../plan/plan.ts';
 import type { GateRun } from './gate-run.ts';
-import {
-  type Group,
-  isScreened,
-  marginFor,
-  nameOf,
-  ofArm,
-  paired,
-  type Series,
-  spansOf,
-} from './groups.ts';
+import { type Group, isScreened, nameOf, ofArm, paired, type Series, spansOf } from './groups.ts';
 import { keyOf, LOSS_MEASURES, type Outcome, type Sample, subjectPrefix } from './outcome.ts';
 import { seriesOf } from './series.ts';
 import {
@@ -74,7 +65,7 @@ export function regressionsIn(
           ...alwaysAiling(group.outcomes, retired),
         ]
       : [notRecovered(group.outcomes)];
-  const damaged = damage(group, marginFor(group, margin));
+  const damaged = damage(group, margin);
   const losses = damaged.filter(({ about }) => about === 'lost-writes');
   return [...new Set([...losses, ...others, ...assertions(group), ...damaged])]
     .filter(({ tally }) => isMoreFrequent(tally) && !(isScreened(group) && isUsual(tally)))
@@ -111,8 +102,11 @@ const DAMAGE: readonly string[] = measures.flatMap(({ name, kind, obligation }) 
 export const isDamage = ({ measure }: Pick<Series, 'measure'>): boolean =>
   DAMAGE.includes(measure.name);
 
-/** Damage must not become more frequent or larger, whatever the scenario asserts or waives. */
-function damage(group: Group, margin: Margin): readonly Problem[] {
+/**
+ * Damage must not become more frequent or larger, whatever the scenario asserts or waives. This compares the largest
+ * amounts, which vary less than those of one pair, so a loss gets no wider margin.
+ */
+function damage(group: Group, { ofLoss: _, ...margin }: Margin): readonly Problem[] {
   return seriesOf(group, isDamage).flatMap((series) => {
     const { measure, subject, of } = series;
     const foundIn = ({ arm, pair }: Outcome) => of[arm].find((one) => one.pair === pair);
