@@ -1,10 +1,11 @@
+import { dirname } from 'node:path';
 import { shortLine } from '../../core/text/short-line.ts';
 import { plural, shortList } from '../../core/text/wording.ts';
 import type { Difference } from '../../core/user-files/difference.ts';
 import type { KnownFile } from '../file-kinds.ts';
 
 /** The reason of a `harmless` difference. */
-export const HARMLESS = 'the path of a log or a pid file cannot affect service';
+export const HARMLESS = 'it only names a log or a pid file';
 
 /**
  * Whether a setting is on its program's list of harmless settings, and its values differ only in
@@ -22,6 +23,12 @@ export function isHarmless(
       matchesPattern(name, pattern) &&
       (options.size === 1 || (pattern.includes('*') && isAddedOrRemoved)),
   );
+}
+
+/** The folder that a path setting needs on the user's machines. Undefined if its value is no absolute path. */
+export function folderOfSetting(name: string, value = ''): string | undefined {
+  const [, path] = /^["']?(\/[^\s"']*)/.exec(value) ?? [];
+  return path && (/(dir|base)$/i.test(name) ? path : dirname(path));
 }
 
 /** Whether a text matches a pattern in which `*` matches any text. */

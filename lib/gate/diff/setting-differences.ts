@@ -1,4 +1,4 @@
-import { HARMLESS, isHarmless } from '../../configuration/changes/difference.ts';
+import { folderOfSetting, HARMLESS, isHarmless } from '../../configuration/changes/difference.ts';
 import { describeChange } from '../../configuration/changes/format-change.ts';
 import {
   type ChangedSetting,
@@ -93,7 +93,10 @@ function judge(
 ): Judged {
   const name = setting.where.split(': ').at(-1) ?? '';
   if (kind !== undefined && isHarmless(kind, name, [setting.before, setting.after])) {
-    return { status: 'harmless', reason: HARMLESS };
+    const [old, now] = [setting.before, setting.after].map((one) => folderOfSetting(name, one));
+    return now === undefined || now === old
+      ? { status: 'harmless', reason: HARMLESS }
+      : { status: 'not judged', reason: `no run shows that your servers can write to ${now}` };
   }
   const why = whyUntestable(setting);
   if (why !== undefined)

@@ -14,7 +14,7 @@ import { allDifferences, withoutRuns } from './project-gate.ts';
 afterEach(() => vi.unstubAllEnvs());
 
 const FILES = {
-  '.gitignore': '.env\n*.key\nsecrets/\n',
+  '.gitignore': '.env\n*.key\n*.cnf\nsecrets/\n',
   'README.md': 'old',
   'deploy.sh': 'old',
   'ha/blackstart.yaml': '',
@@ -204,5 +204,16 @@ describe('in a fresh job', () => {
     const { write, gate } = await project('fresh');
     write('conf/kv.key.in');
     expect((await gate('shared')).notJudged).toEqual(['conf/kv.key: used by both versions']);
+  });
+
+  test('an ignored configuration file is not judged if any file of the runs has changed', async () => {
+    const { write, gate } = await project('fresh');
+    write('conf/db.cnf');
+    expect((await gate('shared')).notJudged).toEqual([]);
+    const other = await project('fresh');
+    other.write('conf/db.cnf');
+    other.write('compose.yaml');
+    expect((await other.gate('shared')).notJudged).toEqual(['conf/db.cnf: used by both versions']);
+    expect((await other.gate('shared', 'conf/db.cnf')).notJudged).toEqual([]);
   });
 });

@@ -83,7 +83,8 @@ test('accepted changes are named in the verdict and stored with it', async () =>
 });
 
 test.for([
-  ['pidfile /run/other.pid', 0, 'pass'],
+  ['syslog-ident other', 0, 'pass'],
+  ['logfile /missing/redis.log', 2, 'unknown'],
   ['unixsocket /run/other.sock', 2, 'unknown'],
 ] as const)('a mutation that needs no run (%s) ends with %i', async ([line, code, verdict]) => {
   const mutations = mkdtempSync(join(folder, 'mutations-'));

@@ -119,17 +119,20 @@ function byFolder(
   }));
 }
 
+const OF_A_SERVER = /\.(cfg|cnf|conf|config|ini)$/;
+
 /**
- * An untracked file without a record is not judged if it may be generated from a changed file in
- * its folder, such as `redis.conf` from `redis.conf.j2`. The runs get that template too, but
- * nothing in them renders it.
+ * An untracked file without a record is not judged if it may be generated from a changed file: a server's
+ * configuration from any, and another file from one of its name, such as `users.json.j2`. The runs get that source
+ * too, but nothing in them renders it.
  */
 function unlessGenerated(input: Difference, tracked: readonly TrackedChange[]): Difference {
   const start = `${parse(input.file).name}.`;
-  const source = tracked.find(
-    ({ file, isRead }) =>
-      isRead && dirname(file) === dirname(input.file) && basename(file).startsWith(start),
-  );
+  const read = tracked.filter(({ isRead }) => isRead);
+  const source =
+    read.find(
+      ({ file }) => dirname(file) === dirname(input.file) && basename(file).startsWith(start),
+    ) ?? read.find(({ isComment }) => !isComment && OF_A_SERVER.test(input.file));
   return source === undefined
     ? input
     : {
