@@ -3,7 +3,7 @@ import { basename, join } from 'node:path';
 import { execaSync } from 'execa';
 import { afterEach, expect, test, vi } from 'vitest';
 import { temporaryFolder } from '../../core/testing/temporary-folder.ts';
-import { checkOut } from './revision.ts';
+import { checkOut, removeCheckouts } from './revision.ts';
 
 afterEach(() => vi.unstubAllEnvs());
 
@@ -31,4 +31,7 @@ test('a revision has its own files, and the ignored ones of the work tree', () =
   ).toEqual(['old', 'new', 'key']);
   expect(git('status', '--short')).toBe(before);
   expect(() => checkOut('--output=x', top)).toThrow("found '--output=x'");
+  removeCheckouts();
+  expect(() => readdirSync(folder)).toThrow('ENOENT');
+  expect(readFileSync(join(top, 'ha/keys/key'), 'utf8')).toBe('key');
 });

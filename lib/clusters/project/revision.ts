@@ -169,6 +169,9 @@ function addUntracked(from: string, to: string): void {
   else symlinkSync(from, to.replace(/\/$/, ''));
 }
 
+/** Removes all checkouts, with their copies of ignored files. */
+export const removeCheckouts = (): void => rmSync(cache(), { recursive: true, force: true });
+
 function keepOnlyRecent(used: string): void {
   const now = monotonicClock.wallTime();
   utimesSync(used, now / 1_000, now / 1_000);

@@ -1,4 +1,5 @@
 import { Command } from 'commander';
+import { removeCheckouts } from '../../../clusters/project/revision.ts';
 import { silent } from '../../../core/async/progress.ts';
 import { removeUnmasked } from '../../../core/user-files/unmasked-copies.ts';
 import { hostNames } from '../../../history/stored-names.ts';
@@ -13,7 +14,10 @@ import { allHealed, healedProjectLines } from '../cluster/healed-project-lines.t
 /** `blackstart clean`: removes what earlier runs left behind, and nothing else. */
 export function cleanCommand(exit: (code: number) => void): Command {
   return new Command('clean')
-    .option('--cache', 'also remove the cached disks of provisioned machines, and unmasked files')
+    .option(
+      '--cache',
+      'also remove the cached disks of provisioned machines, the gate’s checkouts, and unmasked files',
+    )
     .option('--json', 'print what was removed as JSON')
     .addHelpText(
       'after',
@@ -31,6 +35,8 @@ export function cleanCommand(exit: (code: number) => void): Command {
         (await platform.load()).clean?.(process.env, { cache: cache ? 'clear' : 'keep' });
       removeUnmasked(cache ? 'all' : 'orphans');
       const left = await findLeftovers(docker);
+      // A gate in progress needs its checkout.
+      if (cache && left.every(({ owner }) => owner !== 'alive')) removeCheckouts();
       exit(allHealed(healed) ? 0 : exitCodes.error);
       if (json === true) {
         console.log(JSON.stringify(hostNames.toStored({ healed, removed, left }), null, 2));
