@@ -140,6 +140,12 @@ export const phase = z.object({
     .describe(
       'In the steady phase: how the run differs from the real deployment, and what it cannot observe.',
     ),
+  ambiguousLogin: z
+    .string()
+    .optional()
+    .describe(
+      'In the final phase, if the cluster did not recover: why the login of the applied revision may be the wrong one.',
+    ),
   confined: z
     .array(confinementSchema)
     .optional()

@@ -75,7 +75,18 @@ export interface Aim {
 }
 
 /** The faults that test a failover of nodes, if it is known which nodes served before them. */
-export function aimsIn(history: History): readonly Aim[] {
+export const aimsIn = (history: History): readonly Aim[] =>
+  failoversIn(history).flatMap(({ busy, ...aim }) =>
+    busy ? { ...aim, carriedLoad: aim.machines.some((one) => busy.includes(one)) } : [],
+  );
+
+interface Failover extends Omit<Aim, 'carriedLoad'> {
+  /** The machines that served before the fault, if that is known. */
+  readonly busy: readonly string[] | undefined;
+}
+
+/** The faults that test a failover of nodes. */
+export function failoversIn(history: History): readonly Failover[] {
   const bySystem = new Map(history.header.workloads.map((one) => [one.system, one]));
   return heldFaults(history).flatMap((fault) =>
     [...bySystem].flatMap(([system, workload]) => {
@@ -83,10 +94,9 @@ export function aimsIn(history: History): readonly Aim[] {
       const machines = presentAt(fault, workload.nodes ?? [])
         .filter((one) => affects(fault, one))
         .map(machineIn);
-      const busy = serving?.[system];
       // A fault with `until: written` tests the return of a node, and not a failover.
       if (history.header.schedule[index]?.until === 'written') return [];
-      if (busy === undefined || machines.length === 0) return [];
+      if (machines.length === 0) return [];
       if (
         !failoverFault(history, workload, {
           faultIndex: index,
@@ -94,7 +104,7 @@ export function aimsIn(history: History): readonly Aim[] {
         })
       )
         return [];
-      return { fault, system, machines, carriedLoad: machines.some((one) => busy.includes(one)) };
+      return { fault, system, machines, busy: serving?.[system] };
     }),
   );
 }

@@ -41,6 +41,7 @@ export type GapCode =
   | 'confined'
   | 'cannot-fence'
   | 'run-limit'
+  | 'guessed-login'
   | 'vain-wait'
   | 'stall'
   | 'slow-host'

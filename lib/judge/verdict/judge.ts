@@ -174,9 +174,11 @@ const hintFor = ({ measure: { name } }: Judgement): string =>
 function unknown({ judgements, gaps }: Lists, history: History): Conclusion | undefined {
   const open = judgements.filter(({ verdict }) => verdict === 'unknown');
   const reasons = gaps.filter(rulesOutPass);
-  // If the run lacks fencing or capacity, name that first. A later fault that found the cluster
+  // If the run lacks fencing, capacity or a login, name that first. A later fault that found the cluster
   // down is only a consequence.
-  const excused = open.find(({ gap }) => gap?.code === 'cannot-fence' || gap?.code === 'run-limit');
+  const excused = open.find(
+    ({ gap }) => gap && ['cannot-fence', 'run-limit', 'guessed-login'].includes(gap.code),
+  );
   // A gap with a remedy is one that the user can act on.
   const reason = reasons.find(({ next }) => next !== undefined) ?? reasons[0];
   if (excused === undefined && reason !== undefined)

@@ -367,6 +367,15 @@ describe('an overloaded host', () => {
     },
   );
 
+  test('may have made a recovery start again, so only a part without it can exceed the limit', () => {
+    const terms = { kind: 'timing', stalls: 'blur-until-recovered' } as const;
+    const verdictOf = (value: number, at: number) =>
+      judged(value, found.subject, [slow(at)], terms).kind;
+    // The fault is at 3 s, and the overload explains only 2.5 s by itself.
+    expect(verdictOf(11_000, 9_000)).toBe('unknown');
+    expect([verdictOf(15_000, 9_000), verdictOf(11_000, 13_000)]).toEqual(['fail', 'fail']);
+  });
+
   test('adds its delay to that of an earlier slow disk', () => {
     const history = literalHistory([
       ...FAULTS,

@@ -4,7 +4,7 @@ import { type History, memoizePerHistory } from '../../history/events.ts';
 import type { WorkloadFacts } from '../../history/format/header.ts';
 import { coveredMs, intervalAt, type Period } from '../../history/load-changes.ts';
 import { downNodesIn, dueFrom, isStuck } from './down-nodes.ts';
-import type { Finding, Measure } from './measure.ts';
+import { amountOf, type Finding, type Measure } from './measure.ts';
 import { diskStallsOf, hostOverloadsOf, type Stall, stallsOf } from './stalls.ts';
 
 /** How stalls of the harness affect one finding. */
@@ -64,6 +64,11 @@ export interface HostDelay {
   readonly because: string;
   /** The largest possible delay. Infinite if the finding is not a duration after a fault. */
   readonly upToMs: number;
+  /**
+   * The delay if the overload has also made the recovery start again, as a second election does. Only the longest
+   * time without an overload is then the cluster's own.
+   */
+  readonly ifRestartedMs?: number;
 }
 
 /** Applies only to timing measures: an overloaded host cannot shorten a time or damage data. */
@@ -94,7 +99,18 @@ export function hostDelayOf(
     from: Math.max(measured.from, from - history.header.stabilityMs),
     until: until + longestDeadline(history),
   }));
-  return { because: first.because, upToMs: coveredMs(affected) };
+  const ifRestartedMs = amountOf(finding) - longestBetween(affected, measured);
+  return { because: first.because, upToMs: coveredMs(affected), ifRestartedMs };
+}
+
+/** The length of the longest part of `whole` that none of the periods covers. */
+function longestBetween(periods: readonly Period[], whole: Period): number {
+  let [ms, reached] = [0, whole.from];
+  for (const { from, until } of periods.toSorted((one, other) => one.from - other.from)) {
+    ms = Math.max(ms, from - reached);
+    reached = Math.max(reached, until);
+  }
+  return Math.max(ms, whole.until - reached);
 }
 
 /**

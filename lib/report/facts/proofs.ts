@@ -3,7 +3,13 @@ import { nounFor } from '../../core/text/wording.ts';
 import type { History } from '../../history/events.ts';
 import type { WorkloadFacts } from '../../history/format/header.ts';
 import { untriedOwnersIn } from '../../judge/measures/recovery/missed-load.ts';
-import { affects, aimsIn, heldFaults, idleTargetsIn } from '../../judge/verdict/fault-reach.ts';
+import {
+  affects,
+  aimsIn,
+  failoversIn,
+  heldFaults,
+  idleTargetsIn,
+} from '../../judge/verdict/fault-reach.ts';
 import type { Report } from '../../judge/verdict/report.ts';
 import { recoveryWaitOf } from '../../judge/verdict/unhealthy.ts';
 import { listed } from '../text/wording.ts';
@@ -27,6 +33,7 @@ export function proofLines(report: Report): readonly string[] {
     ...dependence(history, own),
     ...targets(history),
     ...durability(report, own),
+    ...caches(history, own),
     ...unseenRoles(report),
     ...laterOutages(history),
   ];
@@ -70,8 +77,18 @@ function targets(history: History): readonly Line[] {
       shown: `${faults} hit a node that carried the load of ${listed(systems.map(([name]) => name))}`,
     })),
     ...[...idleTargetsIn(history), ...untriedOwnersIn(history).values()].map((gap) => ({ gap })),
+    ...distinct(failoversIn(history).flatMap(({ system, busy }) => (busy ? [] : system))).map(
+      (system) => ({
+        gap: `that a fault hit a node that carried the load of ${system}; its clients cannot tell which node served them`,
+      }),
+    ),
   ];
 }
+
+const caches = ({ header }: History, workloads: readonly WorkloadFacts[]): readonly Line[] =>
+  systemsOf(workloads)
+    .filter((system) => header.caches?.includes(system))
+    .map((system) => ({ gap: `that ${system} keeps its data; it is declared as a cache` }));
 
 const unseenRoles = ({ measurements }: Report): readonly Line[] =>
   measurements

@@ -73,21 +73,20 @@ export async function final(
 
 const BOOTING: readonly string[] = ['power-cycle', 'reboot', 'replace', 'disk-wipe', 'file-damage'];
 
-/**
- * A note on what in the run itself may explain why the cluster did not recover. The verdict quotes
- * it.
- */
+/** What in the run itself may explain why the cluster did not recover. */
 function ownCauses(
   { scenario }: RunContext,
   { cluster: { bootNote }, fencing }: FormedCluster,
   { down, unhealthy }: Recovery,
-): { readonly notes?: string[] } {
+): { readonly notes?: string[]; readonly ambiguousLogin?: string } {
   if (down.length + unhealthy.length === 0) return {};
   const mayHaveBooted =
     fencing || scenario.schedule.some(({ fault }) => BOOTING.includes(fault.kind));
-  const causes = [scenario.topology.revisions?.ambiguousLogin(), mayHaveBooted && bootNote];
-  const note = causes.filter(Boolean).join('. Also, ');
-  return note === '' ? {} : { notes: [note] };
+  const ambiguousLogin = scenario.topology.revisions?.ambiguousLogin();
+  return {
+    ...(mayHaveBooted && bootNote && { notes: [bootNote] }),
+    ...(ambiguousLogin && { ambiguousLogin }),
+  };
 }
 
 /**

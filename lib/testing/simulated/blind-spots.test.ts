@@ -1,6 +1,7 @@
 import { expect, test } from 'vitest';
 import { resetPeers } from '../../faults/network/reset-peers.ts';
 import { replace } from '../../faults/power/replace.ts';
+import { kill } from '../../faults/process/kill.ts';
 import { nothingLost, rto } from '../../judge/measures/assertions.ts';
 import { measures } from '../../judge/measures/index.ts';
 import {
@@ -52,6 +53,28 @@ test.for([
     expect(all.filter((line) => line.includes('MAC'))).toEqual(lines);
   },
 );
+
+test('a pass says that it has shown neither the data of a cache, nor a hit if no node is known to serve', async () => {
+  const run = await runInMemory({
+    deployment: {},
+    schedule: [at(0, kill({ downFor: 2_000 }), role('primary'))],
+    expect: [nothingLost],
+  });
+  const { header, events } = run.history;
+  const linesOf = (history: typeof run.history) =>
+    proofLines({ ...run, history, measurements: [] }).filter((line) =>
+      /cache|cannot tell/.test(line),
+    );
+  const blind = [...events].map((one) =>
+    one.type === 'injection' ? { ...one, serving: {} } : one,
+  );
+  const caches = header.workloads.map(({ system }) => system);
+  expect(linesOf(run.history)).toEqual([]);
+  expect(linesOf(literalHistory(blind, { ...header, caches }))).toEqual([
+    expect.stringMatching(/^not shown: that a fault hit a node that carried the load/),
+    expect.stringMatching(/^not shown: .* is declared as a cache$/),
+  ]);
+});
 
 test('only a load that deletes objects says that a lost deletion may be hidden', () => {
   const spotsOf = (f: string) =>

@@ -15,8 +15,11 @@ import { clockSkew } from '../../faults/resources/clock-skew.ts';
 import { cpuStarve } from '../../faults/resources/cpu-starve.ts';
 import { memorySqueeze } from '../../faults/resources/memory-squeeze.ts';
 import { nothingLost, rto } from '../../judge/measures/assertions.ts';
+import { measures } from '../../judge/measures/index.ts';
+import { literalHistory } from '../../judge/measures/testing/literal-history.ts';
 import { ofFault } from '../../judge/verdict/assertion-modifiers.ts';
 import { downNodesIn } from '../../judge/verdict/down-nodes.ts';
+import { judge } from '../../judge/verdict/judge.ts';
 import { codesOf } from '../../judge/verdict/testing/codes.ts';
 import type { Verdict } from '../../judge/verdict/verdict.ts';
 import type { FaultSpec } from '../../model/scenario/fault.ts';
@@ -206,25 +209,28 @@ test.for([
   expect(verdict.because.endsWith('; but no udev'), verdict.because).toBe(wanted);
 });
 
-test.for([
-  ['exits', /; but \$pass has several values. Also, no udev$/],
-  ['sound', /^(?!.*several)/],
-] as const)(
-  'only a run that does not recover names the ambiguous login of its revision: %s',
-  async ([restarts, words]) => {
-    const { verdict } = await runInMemory({
-      deployment: { bootNote: 'no udev' },
-      revisions: {
-        refusalOf: () => undefined,
-        newLoginsOf: () => [],
-        ambiguousLogin: () => '$pass has several values',
-        inUse: () => 'next',
-        use: () => undefined,
-      },
-      dials: { restarts },
-      timing,
-      schedule: [at(0, powerCycle({ offFor: 500 }), machine(3))],
-    });
-    expect(verdict.because).toMatch(words);
-  },
-);
+test('a guessed login explains a node that rejects it, but not one that hangs', async () => {
+  const { history, verdict } = await runInMemory({
+    deployment: { bootNote: 'no udev' },
+    revisions: {
+      refusalOf: () => undefined,
+      newLoginsOf: () => [],
+      ambiguousLogin: () => '$pass has several values',
+      inUse: () => 'next',
+      use: () => undefined,
+    },
+    dials: { restarts: 'hangs' },
+    timing,
+    schedule: [at(0, powerCycle({ offFor: 500 }), machine(3))],
+  });
+  expect(verdict).toMatchObject({ kind: 'fail', because: expect.stringMatching(/; but no udev$/) });
+  const events = [...history.events].map((one) =>
+    one.type === 'phase' && one.down
+      ? { ...one, down: one.down.map((node) => ({ ...node, isRefused: true as const })) }
+      : one,
+  );
+  expect(judge({ history: literalHistory(events, history.header), measures })).toMatchObject({
+    kind: 'unknown',
+    because: expect.stringContaining('$pass has several values'),
+  });
+});

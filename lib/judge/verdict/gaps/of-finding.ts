@@ -18,7 +18,9 @@ export function gapsOfFinding(
   return [
     ...vainWait(finding, history),
     ...stalled(stall),
-    ...(delay === undefined ? [] : [ofHost('slow-host', delay.because, delay.upToMs)]),
+    ...(delay === undefined
+      ? []
+      : [ofHost('slow-host', delay.because, Math.max(delay.upToMs, delay.ifRestartedMs ?? 0))]),
     ...lateHeal(finding, history),
   ];
 }

@@ -14,6 +14,7 @@ export const otherCausesIn = (history: History): readonly Gap[] => [
   ...confinement(history),
   ...missingFencing(history),
   ...runLimit(history),
+  ...guessedLogin(history),
 ];
 
 const cause = (code: Gap['code'], because: string): Gap => ({
@@ -62,6 +63,14 @@ function exitForSbdIn(events: History['events']): string | undefined {
 function runLimit(history: History): readonly Gap[] {
   const because = runLimitIn(history);
   return because === undefined ? [] : [{ ...cause('run-limit', because), ...TIMES }];
+}
+
+/** A node that rejects a login may be right to do so, if Blackstart had to guess that login. */
+function guessedLogin({ events }: History): readonly Gap[] {
+  const { ambiguousLogin, down = [] } = finalPhaseIn(events) ?? {};
+  return ambiguousLogin !== undefined && down.some(({ isRefused }) => isRefused)
+    ? [{ ...cause('guessed-login', ambiguousLogin), ...TIMES }]
+    : [];
 }
 
 /**
