@@ -9,6 +9,6 @@ test(
     const health = history.events
       .of('observation')
       .filter(({ machine }) => machine === 'ceph-client');
-    expect(health.map(({ state }) => state['up'])).toEqual(expect.arrayContaining([6, 8]));
+    expect([...health.map(({ state }) => state['up'])]).toEqual(expect.arrayContaining([6, 8]));
   },
 );
