@@ -230,6 +230,23 @@ async function create(ask: Ask): Promise<void> {
   const router = await post('router', { external_gateway_info: { network_id: external.id } });
   const path = `/routers/${router}/add_router_interface`;
   await ask({ path, method: 'PUT', json: { subnet_id: tenant.subnetId } }, z.unknown());
+  await bindPorts(router, ask);
+}
+
+const portsSchema = z.object({
+  ports: z.array(z.object({ id: z.string(), device_owner: z.string() })),
+});
+
+/**
+ * The bridge agents connect only ports that are bound. Neutron binds those of an HA router once, when a node reports that
+ * it is active, and ignores a database conflict in that update. The router would then never get its gateway.
+ */
+async function bindPorts(router: string, ask: Ask): Promise<void> {
+  const { ports } = await ask({ path: `/ports?device_id=${router}` }, portsSchema);
+  const json = { port: { 'binding:host_id': NETWORK_NODES[0] } };
+  for (const { id, device_owner: owner } of ports)
+    if (owner !== 'network:router_ha_interface')
+      await ask({ path: `/ports/${id}`, method: 'PUT', json }, z.unknown());
 }
 
 function refused(cause: unknown): never {
