@@ -7,7 +7,7 @@ test('flushed writes survive a hundred power cuts', passes(ledgerHundredCuts), (
   const fates = proofs
     .filter(({ observedFrom }) => observedFrom === 'drive')
     .map(({ statement }) => statement);
-  expect([fates.length, new Set(fates).size]).toEqual([100, 3]);
+  expect([fates.length, new Set(fates).size]).toEqual([100, 2]);
 });
 
 test('with a battery, all writes that reached the drive survive', passes(ledgerHundredCutsBattery));

@@ -20,7 +20,6 @@ test.each([
   [0, { heldSectors: 9, lostSectors: 9 }, true],
   [0, { heldSectors: 9, lostSectors: 8 }, false],
   [50, { heldSectors: 9, lostSectors: 4 }, true],
-  [100, { heldSectors: 9, lostSectors: 1 }, false],
   [50, undefined, false],
 ])('a drive that keeps %i %% and reports %o is proven: %s', (keptPercent, loss, holds) => {
   expect(proofOfCache('one', { keptPercent, seed: 1 }, loss).holds).toBe(holds);

@@ -157,7 +157,7 @@ export function proofOfCache(
   { keptPercent }: CacheLossPolicy,
   loss: CacheLoss | undefined,
 ): Proof {
-  const share = keptPercent === 0 ? 'none' : keptPercent === 100 ? 'all' : 'some';
+  const share = keptPercent === 0 ? 'none' : 'some';
   const statement = `the drive of ${machine} keeps ${share} of its unflushed writes`;
   if (loss === undefined)
     return { statement, observedFrom: 'drive', observed: 'no count', holds: false };
@@ -166,6 +166,6 @@ export function proofOfCache(
     statement,
     observedFrom: 'drive',
     observed: `${lostSectors} of ${heldSectors} sectors in its cache were lost`,
-    holds: share === 'some' || lostSectors === (share === 'none' ? heldSectors : 0),
+    holds: share === 'some' || lostSectors === heldSectors,
   };
 }

@@ -152,7 +152,8 @@ test.each([
     '-setcookie: not set -> ***',
   ],
   ['', 'SERVER_START_ARGS="+sbwt never"', '+sbwt: not set -> never'],
-  ['', 'LOG_BASE=/srv/log', undefined],
+  ['', 'LOG_BASE=/srv/log', 'can write to /srv/log'],
+  ['LOGS=/srv/log/a', 'LOGS=/srv/log/b', undefined],
 ])('rabbitmq-env.conf, from %j to %j, is not judged as %s', (was, is, words) => {
   const deployment = (heartbeat: number, text: string) => ({
     'rabbitmq.conf': `heartbeat = ${heartbeat}\n`,
@@ -161,7 +162,7 @@ test.each([
   const { plan, differences } = previewOf([rabbitmq()], deployment(30, was), deployment(60, is));
   const lines = differences.map(differenceLine).join('\n');
   expect(plan.outOfSight).toHaveLength(words === undefined ? 0 : 1);
-  expect(lines).toContain(words ?? 'harmless: rabbitmq-env.conf line 1: LOG_BASE');
+  expect(lines).toContain(words ?? 'harmless: rabbitmq-env.conf line 1: LOGS');
   expect(lines).not.toContain('hunter2');
 });
 

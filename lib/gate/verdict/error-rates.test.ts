@@ -188,5 +188,23 @@ test('by default, a random loss passes if it is unchanged, and seldom if it has 
   expect(same.pass).toBeGreaterThanOrEqual(97);
   expect(same.fail).toBeLessThanOrEqual(1);
   expect(fivefold.pass).toBeLessThanOrEqual(2);
-  expect({ same, twice, fivefold }).toMatchInlineSnapshot();
+  expect({ same, twice, fivefold }).toMatchInlineSnapshot(`
+    {
+      "fivefold": {
+        "fail": 99,
+        "gates": 200,
+        "pass": 1,
+      },
+      "same": {
+        "fail": 0,
+        "gates": 200,
+        "pass": 100,
+      },
+      "twice": {
+        "fail": 68.5,
+        "gates": 200,
+        "pass": 27,
+      },
+    }
+  `);
 }, 120_000);

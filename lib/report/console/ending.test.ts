@@ -62,7 +62,7 @@ test('the trials of a scenario are one line, which a later pass does not hide', 
 
 test('an error in one trial does not hide the failure of another', () => {
   const broken = { ...ran('a', passing), verdict: 'error', because: 'Docker died' } as const;
-  expect(linesOf(ran('a', slow), broken)[0]).toMatch(/^! error +a: .*rto\.all.*Docker died$/);
+  expect(linesOf(ran('a', slow), broken)[0]).toMatch(/^✕ fail +a: .*rto\.all.*Docker died$/);
 });
 
 test('an assertion on a rate is judged over all trials', () => {

@@ -103,13 +103,12 @@ function resultOf(runs: readonly EndedRun[]): Omit<EndedScenario, 'name'> {
   }
   const deciding = runs.filter((run) => apartFromRates(run) === kind);
   const unexpected = deciding.find(({ isExpected }) => !isExpected);
-  const isKnown = unexpected === undefined && ofRates.length === 0;
+  const broken = runs.find(({ verdict }) => kind === 'fail' && verdict === 'error');
+  const isKnown = unexpected === undefined && broken === undefined && ofRates.length === 0;
   const share = runs.length > 1 ? `${deciding.length} of ${runs.length} trials, such as: ` : '';
   const example = unexpected ?? deciding[0];
   const reasons = [...(example === undefined ? [] : [`${share}${example.because}`]), ...ofRates];
-  // An error in one trial must not hide a failure in another.
-  const failed = runs.find(({ verdict }) => kind === 'error' && verdict === 'fail');
-  if (failed !== undefined) reasons.unshift(`a trial failed: ${failed.because}`);
+  if (broken !== undefined) reasons.push(`a trial had an error: ${broken.because}`);
   const why = `${isKnown ? 'expected to fail: ' : ''}${reasons.join('; ')}`;
   return { kind, state: isKnown ? 'known' : kind, why };
 }
