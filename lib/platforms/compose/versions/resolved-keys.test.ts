@@ -124,6 +124,25 @@ test('a label needs no run', () => {
   });
 });
 
+test('labels of several containers need a run, because `up` recreates them at once', () => {
+  const labels = { team: 'db' };
+  const changes = [
+    compare({}, { labels, client: { labels } }),
+    compare({ deploy: { replicas: 3 } }, { labels, deploy: { replicas: 3 } }),
+  ];
+  for (const { differences, changesRuns } of changes) {
+    expect(new Set(differences.map(({ status }) => status))).toEqual(new Set(['exercised']));
+    expect(changesRuns).toBe(true);
+  }
+});
+
+test('a label is not judged if a proxy outside the project can reach its service', () => {
+  const outside = network({ name: 'proxy', external: true });
+  expect(statuses(outside, { ...outside, labels: { 'traefik.enable': 'false' } })).toEqual([
+    'not judged',
+  ]);
+});
+
 test.for<[string | undefined, Settings, string]>([
   ['9121', {}, 'exercised'],
   [undefined, {}, 'exercised'],

@@ -55,24 +55,46 @@ export function resolvedDifferences(
 ): { readonly differences: readonly Difference[]; readonly changesRuns: boolean } {
   const views: Views = [viewOf(baseline), viewOf(candidate)];
   const [old, now] = views;
-  const differences = changedKeys(old.resolved, now.resolved, SETTING_DEPTH).map(
-    (key): Difference => {
-      const about = { file: RESOLVED, ...describeKey(key) };
-      if (key.path[0] === 'services' && key.path[2] === 'labels')
-        return { ...about, status: 'harmless', reason: ONLY_LABELS };
-      const dropped = droppedParts(key, views).filter((path) => !isOfNewcomer(path, views));
-      if (dropped.length === 0)
-        return { ...about, status: 'exercised', reason: 'the runs have this change' };
-      const parts = key.path.length < SETTING_DEPTH ? dropped.flatMap((path) => path[2] ?? []) : [];
-      const what = parts.length === 0 ? 'what changed' : `its ${shortList([...new Set(parts)])}`;
-      return { ...about, status: 'not judged', reason: `a run drops or replaces ${what}` };
-    },
-  );
-  const [before, after] = views.map(({ started, provided }) => [withoutLabels(started), provided]);
+  const keys = changedKeys(old.resolved, now.resolved, SETTING_DEPTH);
+  const labelled = keys.flatMap((key) => labelledBy(key) ?? []);
+  // `up` stops all these containers at once, which a cluster may not survive.
+  const recreatesSeveral =
+    containersOf(candidate.project, candidate.placement).filter(({ service }) =>
+      labelled.includes(service),
+    ).length > 1;
+  const differences = keys.map((key): Difference => {
+    const about = { file: RESOLVED, ...describeKey(key) };
+    const service = labelledBy(key);
+    if (service !== undefined && isOnExternalNetwork(candidate.project, service))
+      return { ...about, status: 'not judged', reason: READ_OUTSIDE };
+    if (service !== undefined && !recreatesSeveral)
+      return { ...about, status: 'harmless', reason: ONLY_LABELS };
+    const dropped = droppedParts(key, views).filter((path) => !isOfNewcomer(path, views));
+    if (dropped.length === 0)
+      return { ...about, status: 'exercised', reason: 'the runs have this change' };
+    const parts = key.path.length < SETTING_DEPTH ? dropped.flatMap((path) => path[2] ?? []) : [];
+    const what = parts.length === 0 ? 'what changed' : `its ${shortList([...new Set(parts)])}`;
+    return { ...about, status: 'not judged', reason: `a run drops or replaces ${what}` };
+  });
+  const [before, after] = views.map(({ started, provided }) => [
+    recreatesSeveral ? started : withoutLabels(started),
+    provided,
+  ]);
   return { differences, changesRuns: !isDeepStrictEqual(before, after) };
 }
 
 const ONLY_LABELS = 'no service can read a label, but `up` creates the container again';
+const READ_OUTSIDE =
+  'the service is in an external network, where a proxy such as Traefik may route by its labels';
+
+/** The service, if this is a change of its labels. */
+const labelledBy = ({ path: [section, name, key] }: ChangedKey): string | undefined =>
+  section === 'services' && key === 'labels' ? name : undefined;
+
+const isOnExternalNetwork = (project: Project, service: string): boolean =>
+  Object.keys(serviceIn(project, service).networks ?? {}).some(
+    (name) => project.networks[name]?.['external'],
+  );
 
 /** Removes the labels. No container can read them, because a run refuses a project that mounts the Docker socket. */
 const withoutLabels = (project: View['started']): unknown =>
