@@ -1,26 +1,19 @@
 import { existsSync } from 'node:fs';
 import { extname } from 'node:path';
-import { Command, CommanderError } from 'commander';
+import { Command } from 'commander';
 import { signalsHandled, unlessInterrupted } from '../core/async/signals.ts';
-import { UsageError } from '../core/errors/errors.ts';
 import { takeWriteError } from '../core/errors/write-errors.ts';
 import { packageFolder } from '../core/package-folder.ts';
 import { USERS_PACKAGE, withPagePaths } from '../core/pages.ts';
-import { describeError } from '../core/text/describe-error.ts';
 import { printable } from '../core/text/printable.ts';
-import { withoutSecrets } from '../core/text/secrets.ts';
-import { shortLines } from '../core/text/short-line.ts';
 import { findUserConfig } from '../core/user-files/find-config.ts';
 import { importUserFile } from '../core/user-files/import.ts';
 import { PROJECT_FILE } from '../core/user-files/project-file.ts';
-import { exitCodes } from '../judge/verdict/verdict.ts';
 import { addCommands } from './command-list.ts';
 import { interrupted } from './interruption.ts';
+import { reportError } from './report-error.ts';
 import { withVersion } from './version.ts';
 
-const USAGE = 64;
-/** The maximum length of a message line. Any path fits, but the content of a file may be cut. */
-const MAX_LINE_LENGTH = 5_000;
 /** The width of the top-level help if it is not printed to a terminal. */
 const HELP_COLUMNS = 100;
 
@@ -107,18 +100,6 @@ Examples:
 
 Exit codes: 0 pass, 1 fail, 2 unknown, 3 error, 64 wrong usage.
 The manual: docs/README.md`;
-
-/** Prints an error with the next step, as text or as one JSON value. Returns the exit code. */
-export function reportError(error: unknown, json: boolean): number {
-  if (error instanceof CommanderError) return error.exitCode === 0 ? 0 : USAGE;
-  const described = describeError(error);
-  const { code } = described;
-  const hint = withPagePaths(described.hint);
-  const message = withoutSecrets(described.message).text;
-  if (json) console.log(JSON.stringify({ error: { code, message, hint } }, null, 2));
-  else console.error(`blackstart: ${shortLines(message, MAX_LINE_LENGTH)}\n  next: ${hint}`);
-  return error instanceof UsageError ? USAGE : exitCodes.error;
-}
 
 const STARTS_CLUSTERS = [
   'run',

@@ -2,8 +2,9 @@ import './short-pauses.ts';
 import './compile-cache.js';
 import { signalsHandled } from '../core/async/signals.ts';
 import { codeOf, HarnessError } from '../core/errors/errors.ts';
-import { commandLine, reportError } from './command-line.ts';
+import { commandLine } from './command-line.ts';
 import { exitOnCtrlC } from './interruption.ts';
+import { reportError } from './report-error.ts';
 import { filterConsoleOutput } from './terminal/printable.ts';
 
 const streams = [process.stdout, process.stderr];

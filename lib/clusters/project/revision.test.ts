@@ -1,4 +1,4 @@
-import { readdirSync, readFileSync, writeFileSync } from 'node:fs';
+import { globSync, readdirSync, readFileSync, renameSync, writeFileSync } from 'node:fs';
 import { basename, join } from 'node:path';
 import { execaSync } from 'execa';
 import { afterEach, expect, test, vi } from 'vitest';
@@ -31,6 +31,10 @@ test('a revision has its own files, and the ignored ones of the work tree', () =
   ).toEqual(['old', 'new', 'key']);
   expect(git('status', '--short')).toBe(before);
   expect(() => checkOut('--output=x', top)).toThrow("found '--output=x'");
+  removeCheckouts();
+  expect(readdirSync(folder)).toContain('.env');
+  const [marker = ''] = globSync(join(folder, '../../../used-by-*'));
+  renameSync(marker, `${marker}0`);
   removeCheckouts();
   expect(() => readdirSync(folder)).toThrow('ENOENT');
   expect(readFileSync(join(top, 'ha/keys/key'), 'utf8')).toBe('key');

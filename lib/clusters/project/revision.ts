@@ -4,6 +4,7 @@ import {
   chownSync,
   copyFileSync,
   existsSync,
+  globSync,
   lstatSync,
   mkdirSync,
   readdirSync,
@@ -13,6 +14,7 @@ import {
   statSync,
   symlinkSync,
   utimesSync,
+  writeFileSync,
 } from 'node:fs';
 import { homedir } from 'node:os';
 import { basename, dirname, join, relative } from 'node:path';
@@ -20,6 +22,7 @@ import { monotonicClock } from '../../core/async/clock.ts';
 import { UsageError } from '../../core/errors/errors.ts';
 import { foldersAbove, realPlace } from '../../core/user-files/paths.ts';
 import type { Checkout } from '../../model/deployment/versions.ts';
+import { ownerState, thisProcess } from '../../platforms/docker/api/owner.ts';
 import { commitOf, git, gitPaths } from './git.ts';
 
 /** A checkout holds the project's secrets, so it is not kept among the reports, which CI uploads. */
@@ -60,6 +63,7 @@ export function checkOut(revision: string, folder: string): Checkout {
     .update(JSON.stringify([top, commit, stamps, absent, unrecorded]))
     .digest('hex');
   mkdirSync(cache(), { recursive: true, mode: 0o700 });
+  writeFileSync(join(cache(), `${USED_BY}${encodeURIComponent(thisProcess())}`), '');
   const place = join(realpathSync(cache()), key.slice(0, 16));
   // The folder has the same name, because a platform may name the project after it.
   const copyIn = (root: string) => join(root, basename(top));
@@ -169,8 +173,17 @@ function addUntracked(from: string, to: string): void {
   else symlinkSync(from, to.replace(/\/$/, ''));
 }
 
-/** Removes all checkouts, with their copies of ignored files. */
-export const removeCheckouts = (): void => rmSync(cache(), { recursive: true, force: true });
+/** The start of the name of an empty file, which goes on with a process that has used a checkout. */
+const USED_BY = 'used-by-';
+
+/** Removes all checkouts, with their copies of ignored files, unless a process that uses one still runs. */
+export function removeCheckouts(): void {
+  const owners = globSync(`${USED_BY}*`, { cwd: cache() }).map((name) =>
+    decodeURIComponent(name.slice(USED_BY.length)),
+  );
+  if (!owners.some((owner) => ownerState(owner) === 'alive'))
+    rmSync(cache(), { recursive: true, force: true });
+}
 
 function keepOnlyRecent(used: string): void {
   const now = monotonicClock.wallTime();

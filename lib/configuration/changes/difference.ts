@@ -25,9 +25,9 @@ export function isHarmless(
   );
 }
 
-/** The folder that a path setting needs on the user's machines. Undefined if its value is no absolute path. */
+/** The folder that a path setting needs on the user's machines. Undefined for a plain name, or a device. */
 export function folderOfSetting(name: string, value = ''): string | undefined {
-  const [, path] = /^["']?(\/[^\s"']*)/.exec(value) ?? [];
+  const [, path] = /^["']?(?!\/dev\/)([^\s"']*\/[^\s"']*)/.exec(value) ?? [];
   return path && (/(dir|base)$/i.test(name) ? path : dirname(path));
 }
 

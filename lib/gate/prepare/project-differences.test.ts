@@ -6,6 +6,7 @@ import { afterEach, describe, expect, test, vi } from 'vitest';
 import { inputRecord, sightingsOf } from '../../clusters/project/input-record.ts';
 import { checkOut } from '../../clusters/project/revision.ts';
 import { temporaryFolder } from '../../core/testing/temporary-folder.ts';
+import type { Difference } from '../../core/user-files/difference.ts';
 import type { Inputs } from '../../model/deployment/versions.ts';
 import { ALL_DOCUMENTATION } from '../diff/accept.ts';
 import { sharedInputs } from '../diff/project/shared-inputs.ts';
@@ -63,13 +64,14 @@ async function project(start: 'init' | 'fresh') {
     mkdirSync(dirname(resolve(home, name)), { recursive: true });
     writeFileSync(resolve(home, name), text);
   };
+  const exercised: Difference[] = [];
   const gate = async (...accept: string[]) => {
     const checkout = checkOut('HEAD', home);
     const folders = { baseline: checkout.folder, candidate: home, checkout };
     const inputs = { baseline: inputsIn(checkout.folder), candidate: inputsIn(home) };
     const { verdict, message, differences } = withoutRuns(
       await allDifferences(
-        { folders, arms: [], differences: [], accept: [...accept, ALL_DOCUMENTATION] },
+        { folders, arms: [], differences: exercised, accept: [...accept, ALL_DOCUMENTATION] },
         { inputs: [inputs], isEdited: false, differences: sharedInputs(inputs, folders) },
       ),
     );
@@ -77,7 +79,7 @@ async function project(start: 'init' | 'fresh') {
     return { verdict, message, notJudged: open.map(({ file, change }) => `${file}: ${change}`) };
   };
   const remove = (name: string) => rmSync(join(home, name), { recursive: true });
-  return { cache, outside, shell, git, commit, write, remove, gate };
+  return { cache, outside, shell, git, commit, write, remove, gate, exercised };
 }
 
 type Project = Awaited<ReturnType<typeof project>>;
@@ -206,14 +208,26 @@ describe('in a fresh job', () => {
     expect((await gate('shared')).notJudged).toEqual(['conf/kv.key: used by both versions']);
   });
 
-  test('an ignored configuration file is not judged if any file of the runs has changed', async () => {
-    const { write, gate } = await project('fresh');
-    write('conf/db.cnf');
-    expect((await gate('shared')).notJudged).toEqual([]);
-    const other = await project('fresh');
-    other.write('conf/db.cnf');
-    other.write('compose.yaml');
-    expect((await other.gate('shared')).notJudged).toEqual(['conf/db.cnf: used by both versions']);
-    expect((await other.gate('shared', 'conf/db.cnf')).notJudged).toEqual([]);
-  });
+  test.for([
+    ['conf/db.cnf', 'conf/db.cnf'],
+    ['secrets/db.conf', 'secrets'],
+  ] as const)(
+    'the ignored %s is not judged if the runs get a changed file',
+    async ([path, input]) => {
+      const { write, git, gate, exercised } = await project('fresh');
+      write(path);
+      write('compose.yaml', '# a comment');
+      expect((await gate('shared')).notJudged).toEqual([]);
+      write('conf/settings.yml');
+      git('add', '--all');
+      exercised.push({
+        file: 'conf/settings.yml',
+        change: 'added',
+        status: 'exercised',
+        reason: '',
+      });
+      expect((await gate('shared')).notJudged).toEqual([`${input}: used by both versions`]);
+      expect((await gate('shared', input)).notJudged).toEqual([]);
+    },
+  );
 });

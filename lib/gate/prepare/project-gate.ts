@@ -295,7 +295,7 @@ export async function allDifferences(
     ...[...own, ...unreadFiles(tracked, own)].map((one) => withAccepted(one, accept)),
     ...(await comparedWithRecord(
       found.filter(({ status }) => status === 'shared'),
-      { folders, accept, tracked, inputs: compared.inputs.map(({ candidate }) => candidate) },
+      { folders, accept, tracked, own, inputs: compared.inputs.map(({ candidate }) => candidate) },
     )),
   ]);
   const isChange =

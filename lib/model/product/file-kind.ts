@@ -21,7 +21,7 @@ export interface FileKind {
    */
   readonly program: string;
   /**
-   * Settings whose first word is the path of a log or pid file, which cannot affect service. In a
+   * Settings whose first word is the path of a log or pid file, which no run needs to test. In a
    * name with `*`, that part is the path.
    */
   readonly harmless?: readonly string[];

@@ -56,8 +56,8 @@ export const projectChanges = (id: string): Readonly<Record<string, ProjectChang
     edits: [
       {
         file: 'compose.yaml',
-        from: '  pull_policy:',
-        to: '  labels: { team: cache }\n  pull_policy:',
+        from: '    hostname: redis1',
+        to: '    labels: { team: cache }\n    hostname: redis1',
       },
     ],
     exitCode: 0,

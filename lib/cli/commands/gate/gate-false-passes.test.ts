@@ -84,7 +84,9 @@ test('accepted changes are named in the verdict and stored with it', async () =>
 
 test.for([
   ['syslog-ident other', 0, 'pass'],
+  ['logfile /dev/null', 0, 'pass'],
   ['logfile /missing/redis.log', 2, 'unknown'],
+  ['logfile missing/redis.log', 2, 'unknown'],
   ['unixsocket /run/other.sock', 2, 'unknown'],
 ] as const)('a mutation that needs no run (%s) ends with %i', async ([line, code, verdict]) => {
   const mutations = mkdtempSync(join(folder, 'mutations-'));

@@ -1,7 +1,9 @@
 import { relative } from 'node:path';
 import { recordInputs } from '../../../gate/prepare/record-inputs.ts';
 import { storeAsBaseline } from '../../../gate/run/baseline-store.ts';
+import { judgeTrialResults } from '../../../judge/statistics/judge-trials.ts';
 import type { Report } from '../../../judge/verdict/report.ts';
+import { exitCodes } from '../../../judge/verdict/verdict.ts';
 import type { Scenario } from '../../../model/scenario/scenario.ts';
 import { type EndedRun, endedRunOf, ending, scenarioList } from '../../../report/console/ending.ts';
 import { concludeTrials, trialsReport } from '../../../report/console/trials.ts';
@@ -22,6 +24,7 @@ import { type Interruption, onInterruption } from '../../interruption.ts';
 import type { ContinueFlags } from '../../options/config.ts';
 import type { ShardFlags } from '../../options/shards.ts';
 import { choicesOf } from '../../options/versions.ts';
+import { reportError } from '../../report-error.ts';
 import { useColour } from '../../terminal/detect.ts';
 import { printPage } from '../../terminal/print-page.ts';
 import { coloured } from '../../terminal/printable.ts';
@@ -172,9 +175,11 @@ async function runAll(
         console.log(`\n${trialsReport(reports.slice(-flags.trials))}`);
     }
   } catch (error) {
-    // The error is the verdict, but it must not hide the failures before it.
     if (ended.length > 0) printEnd(scenarioList(ended));
-    throw error;
+    if (judgeTrialResults(ended).kind !== 'fail') throw error;
+    // The error must not hide the failures before it.
+    reportError(error, flags.json === true);
+    return exitCodes.fail;
   }
   if (flags.json === true) console.log(JSON.stringify(reports.map(jsonReport), null, 2));
   const code = concludeTrials(reports, printerOf(flags));

@@ -35,7 +35,7 @@ export function cleanCommand(exit: (code: number) => void): Command {
         (await platform.load()).clean?.(process.env, { cache: cache ? 'clear' : 'keep' });
       removeUnmasked(cache ? 'all' : 'orphans');
       const left = await findLeftovers(docker);
-      // A gate in progress needs its checkout.
+      // A replay of a baseline needs its checkout too.
       if (cache && left.every(({ owner }) => owner !== 'alive')) removeCheckouts();
       exit(allHealed(healed) ? 0 : exitCodes.error);
       if (json === true) {

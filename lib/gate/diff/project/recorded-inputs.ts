@@ -22,6 +22,8 @@ export interface RecordedOptions {
   /** The candidate's inputs, for each topology. */
   readonly inputs: readonly Inputs[];
   readonly tracked: readonly TrackedChange[];
+  /** The differences of the two versions' own files. */
+  readonly own: readonly Difference[];
   readonly accept: readonly AcceptPattern[];
 }
 
@@ -33,7 +35,7 @@ export interface RecordedOptions {
  */
 export async function comparedWithRecord(
   shared: readonly Difference[],
-  { folders, inputs, tracked, accept }: RecordedOptions,
+  { folders, inputs, accept, ...sources }: RecordedOptions,
 ): Promise<readonly Difference[]> {
   const home = realpathSync(folders.candidate);
   const record = inputRecord({
@@ -57,7 +59,9 @@ export async function comparedWithRecord(
       const isSame =
         (isFile || parts.length > 0) &&
         parts.every((part) => stateOf(part) === 'same' || part[1].value === undefined);
-      return isSame ? [] : withAccepted(isFile ? unlessGenerated(about, tracked) : about, accept);
+      return isSame
+        ? []
+        : withAccepted(isFile ? unlessGenerated(about, parts, sources) : about, accept);
     }
     const changes = changed.map((part) => {
       const [key, { value }] = part;
@@ -126,13 +130,22 @@ const OF_A_SERVER = /\.(cfg|cnf|conf|config|ini)$/;
  * configuration from any, and another file from one of its name, such as `users.json.j2`. The runs get that source
  * too, but nothing in them renders it.
  */
-function unlessGenerated(input: Difference, tracked: readonly TrackedChange[]): Difference {
+function unlessGenerated(
+  input: Difference,
+  parts: readonly Part[],
+  { tracked, own }: Pick<RecordedOptions, 'tracked' | 'own'>,
+): Difference {
+  const hasConfiguration = parts.some(([path]) => OF_A_SERVER.test(path));
   const start = `${parse(input.file).name}.`;
   const read = tracked.filter(({ isRead }) => isRead);
   const source =
     read.find(
       ({ file }) => dirname(file) === dirname(input.file) && basename(file).startsWith(start),
-    ) ?? read.find(({ isComment }) => !isComment && OF_A_SERVER.test(input.file));
+    ) ??
+    read.find(
+      ({ file }) =>
+        hasConfiguration && own.some((one) => one.file === file && one.status === 'exercised'),
+    );
   return source === undefined
     ? input
     : {

@@ -68,7 +68,7 @@ function runLimit(history: History): readonly Gap[] {
 /** A node that rejects a login may be right to do so, if Blackstart had to guess that login. */
 function guessedLogin({ events }: History): readonly Gap[] {
   const { ambiguousLogin, down = [] } = finalPhaseIn(events) ?? {};
-  return ambiguousLogin !== undefined && down.some(({ isRefused }) => isRefused)
+  return ambiguousLogin !== undefined && down.length > 0 && down.every(({ isRefused }) => isRefused)
     ? [{ ...cause('guessed-login', ambiguousLogin), ...TIMES }]
     : [];
 }
