@@ -91,6 +91,36 @@ export async function stopRabbitmq(
   await allAfterSettled(stopping);
 }
 
+/**
+ * A restart in which each node has ended before the next stops, and the last one serves again before the others start.
+ * It takes longer, but keeps the messages of mirrored queues: a node that starts beside a leader which still recovers
+ * its queue may promote an empty mirror.
+ */
+export function withOrderedRestart(form: System['form']): Pick<System, 'form' | 'stop'> {
+  const stoppedLast = new WeakSet<Machine>();
+  return {
+    stop: async (machines, options) => {
+      let last: Machine | undefined;
+      for (const machine of machines.toReversed()) {
+        if ((await serviceOf(machine, RABBITMQ).state()).running) last = machine;
+        await stopRabbitmq([machine], options);
+      }
+      if (last !== undefined) stoppedLast.add(last);
+    },
+    form: async (machines, options) => {
+      const first = machines.find((machine) => stoppedLast.delete(machine));
+      if (first !== undefined) {
+        const service = serviceOf(first, RABBITMQ);
+        options.progress(`starting RabbitMQ on ${first.name}`);
+        await startUnlessRunning(service);
+        const waiting = { ...options, withinMs: FORM_WITHIN_MS, assertAlive: assertNodeRuns };
+        await untilAccepts(service, AMQP_PORT, waiting);
+      }
+      await form(machines, options);
+    },
+  };
+}
+
 async function closed(service: Service): Promise<PollResult<true>> {
   const reach = await service.reach();
   return reach === 'refuses' ? { done: true } : { state: `its port ${reach}` };

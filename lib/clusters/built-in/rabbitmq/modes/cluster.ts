@@ -4,7 +4,7 @@ import type { ProtocolSystem } from '../../../../protocols/members.ts';
 import { rabbitmqRouting } from '../clients/routing.ts';
 import { expectInSync, rabbitmqStream } from '../clients/stream.ts';
 import { RABBITMQ } from '../constants.ts';
-import { formByDiscovery, formRabbitmq, stopRabbitmq } from '../form.ts';
+import { formByDiscovery, formRabbitmq, stopRabbitmq, withOrderedRestart } from '../form.ts';
 import { rabbitmqPlan } from '../plan.ts';
 import { rabbitmqProtocol } from '../protocol.ts';
 import type { Queues } from '../replication.ts';
@@ -27,6 +27,7 @@ export function cluster(
 ): Layout {
   const hosts = numbered(RABBITMQ, count);
   const isPrepared = count === PREPARED_NODES && ramNodes === 0 && withoutFeatureFlags.length === 0;
+  const form = isPrepared ? formRabbitmq : formByDiscovery(ramNodes);
   return {
     machines: hosts.map((host, index) => ({
       name: host,
@@ -40,8 +41,10 @@ export function cluster(
         }),
       ],
     })),
-    form: isPrepared ? formRabbitmq : formByDiscovery(ramNodes),
-    stop: stopRabbitmq,
+    // Only the further queues still have messages at the final restart.
+    ...(durability.queue === 'mirrored' && queues > 0
+      ? withOrderedRestart(form)
+      : { form, stop: stopRabbitmq }),
     speak: (machines) => speak(machines, { durability, queues }),
   };
 }
