@@ -71,6 +71,16 @@ test.for<[string, readonly HistoryEvent[], RegExp]>([
     [lag(9), busyAt(5_000), ...failedWith('EPIPE')],
     /^rate-not-kept queueing.*no CPU/,
   ],
+  [
+    'the hypervisor takes the CPUs',
+    [lag(9), hostAt(5_000, { cpuStealPercent: 50 })],
+    /^rate-not-kept queueing: .*, while .*CPU steal was 50 %.*\. undefined$/,
+  ],
+  [
+    'it took them at another time',
+    [lag(9), hostAt(3_000, { cpuStealPercent: 50 })],
+    /^rate-not-kept queueing: .*2 clients/,
+  ],
   ['the host has no file left', failedWith('EMFILE'), /^own-limit stalled: .*ulimit/],
 ])('the gap in the load if %s', ([, events, words]) => {
   expect(gapsOf(events)).toMatch(words);

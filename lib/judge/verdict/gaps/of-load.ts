@@ -8,6 +8,7 @@ import type { EventOf } from '../../../history/history.ts';
 import { isExcepted } from '../../../model/cluster/health-check.ts';
 import { nameOf, rejectedNodesIn } from '../down-nodes.ts';
 import { type Gap, inconclusive, unmeasured } from '../gap.ts';
+import { hostOverloadsOf } from '../stalls.ts';
 import { becameRedundantLate } from '../unhealthy.ts';
 
 /** A workload may skip the operations of this much time, as while its clients log in. */
@@ -20,7 +21,8 @@ const TOLERATED_MS = 500;
 const BUSY_MS = 800;
 
 /** The workloads whose operations Blackstart could not all send. A warm-up does not count. */
-export function ratesNotKept({ header, events }: History): readonly Gap[] {
+export function ratesNotKept(history: History): readonly Gap[] {
+  const { header, events } = history;
   const from = events.of('phase').find(({ phase }) => phase === 'chaos')?.t ?? 0;
   return header.workloads.flatMap(({ name, lanes: clientCount }): Gap | [] => {
     const lags = events
@@ -37,6 +39,12 @@ export function ratesNotKept({ header, events }: History): readonly Gap[] {
     const reached = sent === 0 && possible < rate ? possible : (rate * sent) / (sent + skipped);
     const kept = reached < 1 ? roundRate(reached) : Math.floor(reached);
     const what = `Blackstart could send only ${kept} of ${roundRate(rate)} operations/s of ${name}`;
+    const steal = stealAt(t, history);
+    if (steal !== undefined)
+      return {
+        ...inconclusive('rate-not-kept', `${what}, while ${steal}`, { measures: 'queueing' }),
+        isOfHost: true,
+      };
     const isBusy = events
       .of('harness')
       .some(
@@ -63,6 +71,15 @@ export function ratesNotKept({ header, events }: History): readonly Gap[] {
     };
   });
 }
+
+/**
+ * The sentence about CPU steal in the second before or after a time. The load cannot cause steal, so more clients or a
+ * longer watch are no remedy.
+ */
+const stealAt = (t: number, history: History): string | undefined =>
+  hostOverloadsOf(history).find(
+    ({ taker, from, until }) => taker === 'hypervisor' && from < t + 1_000 && until > t - 1_000,
+  )?.because;
 
 const roundRate = (rate: number): number =>
   rate < 10 ? Number(rate.toPrecision(2)) : Math.round(rate);
@@ -126,19 +143,24 @@ export function lateOutages(history: History): readonly Gap[] {
   ]
     .filter(({ name }) => !isExcepted(name, [...mayStayUnhealthy, ...rejected]))
     .slice(0, 1)
-    .map(({ what }) => ({
-      ...unmeasured(
-        'late-outage',
-        `an outage began at the end of the run, too late to be measured: ${what}`,
-      ),
-      next: 'Keep the load running for longer after the recovery, with `timing: { watchMs: 75s }`.',
-    }));
+    .map(({ what, lateAt }): Gap => {
+      const because = `an outage began at the end of the run, too late to be measured: ${what}`;
+      const steal = lateAt === undefined ? undefined : stealAt(lateAt, history);
+      if (steal !== undefined)
+        return { ...unmeasured('late-outage', `${because}, while ${steal}`), isOfHost: true };
+      return {
+        ...unmeasured('late-outage', because),
+        next: 'Keep the load running for longer after the recovery, with `timing: { watchMs: 75s }`.',
+      };
+    });
 }
 
 interface LateOutage {
   /** Its name in `mayStayUnhealthy`. */
   readonly name: string;
   readonly what: string;
+  /** When an operation was due, if it succeeded late. A slow host can explain only that. */
+  readonly lateAt?: number;
 }
 
 function lastFailures(
@@ -153,6 +175,7 @@ function lastFailures(
         {
           name: `${system}/clients`,
           what: `an operation of ${name} failed or was late at ${formatMs(due)}`,
+          ...(outcome === 'ok' && { lateAt: due }),
         },
       ];
   }
