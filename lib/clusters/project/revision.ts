@@ -173,7 +173,7 @@ function addUntracked(from: string, to: string): void {
   else symlinkSync(from, to.replace(/\/$/, ''));
 }
 
-/** The start of the name of an empty file, which goes on with a process that has used a checkout. */
+/** Each process that uses a checkout leaves an empty file, named with this prefix and the id of the process. */
 const USED_BY = 'used-by-';
 
 /** Removes all checkouts, with their copies of ignored files, unless a process that uses one still runs. */

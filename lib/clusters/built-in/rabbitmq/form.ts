@@ -101,9 +101,14 @@ export function withOrderedRestart(form: System['form']): Pick<System, 'form' | 
   return {
     stop: async (machines, options) => {
       let last: Machine | undefined;
-      for (const machine of machines.toReversed()) {
-        if ((await serviceOf(machine, RABBITMQ).state()).running) last = machine;
-        await stopRabbitmq([machine], options);
+      try {
+        for (const machine of machines.toReversed()) {
+          if ((await serviceOf(machine, RABBITMQ).state()).running) last = machine;
+          await stopRabbitmq([machine], options);
+        }
+      } finally {
+        // If one stop fails, the others must not keep their data in memory.
+        await stopRabbitmq(machines, options);
       }
       if (last !== undefined) stoppedLast.add(last);
     },

@@ -13,7 +13,7 @@ const HTTP_PORT = 80;
 
 /**
  * GET requests to a URL of a project, with one persistent connection per client. Any status below 400 is a success,
- * whatever the body. A 404 is none, because some proxies answer so if they have no backend.
+ * whatever the body. A 404 is a failure, because some proxies return it if they have no backend.
  */
 export const httpRequests = (project: AttachedProject): DataModel =>
   dataModelAt(
