@@ -37,3 +37,14 @@ test.each([
     expect((await whyCache(async () => info, { isDisposable: true })) !== undefined).toBe(is);
   },
 );
+
+test.each([
+  ['blocked_clients:0\r\ncmdstat_get:calls=9', true],
+  ['blocked_clients:1', false],
+  ['cmdstat_brpop:calls=1', false],
+  ['cmdstat_rpoplpush:calls=1', false],
+  ['cmdstat_xreadgroup:calls=1', false],
+])('a server with the settings of a cache that reports %j is a cache: %s', async (use, is) => {
+  const info = `maxmemory_policy:allkeys-lru\r\naof_enabled:0\r\n${use}\r\n`;
+  expect((await whyCache(async () => info, { isDisposable: true })) !== undefined).toBe(is);
+});

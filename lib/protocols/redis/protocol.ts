@@ -14,7 +14,7 @@ import { serverAt } from '../servers.ts';
 import { text, texts } from './connection.ts';
 import { askRedis } from './driver.ts';
 import { isForbidden } from './errors.ts';
-import { parseInfo } from './info.ts';
+import { type Facts, parseInfo } from './info.ts';
 import { REDIS_PORT, type RedisOptions, redisOptions, SENTINEL_PORT } from './options.ts';
 import { listOf } from './sentinel-status.ts';
 import { redisSystem } from './system.ts';
@@ -133,14 +133,15 @@ function redisLogin(
 /**
  * The settings that show that a server is meant as a cache. A lack of persistence alone does not, because a database
  * may have lost it by mistake. Snapshots are on by default, so they say nothing against a policy that evicts any key.
+ * A server from which clients take jobs is no cache, whatever its settings.
  */
 export async function whyCache(
   ask: (...command: readonly [string, ...string[]]) => Promise<unknown>,
   { isDisposable }: ServerPlace,
 ): Promise<string | undefined> {
-  const info = parseInfo(await ask('INFO').then(text, () => ''));
+  const info = parseInfo(await ask('INFO', 'all').then(text, () => ''));
   const { maxmemory_policy: policy = 'noeviction', aof_enabled: hasAof } = info;
-  if (hasAof !== '0') return undefined;
+  if (hasAof !== '0' || servesQueues(info)) return undefined;
   if (isDisposable)
     return 'it has no volume and no append-only file, and there is another database';
   if (policy === 'noeviction') return undefined;
@@ -149,3 +150,10 @@ export async function whyCache(
   const [, points] = await ask('CONFIG', 'GET', 'save').then(texts, () => []);
   return points === '' ? `${found}, without snapshots` : undefined;
 }
+
+/** The commands that take an entry from a list, a sorted set or a stream, as `INFO commandstats` names them. */
+const TAKES_A_JOB = /^cmdstat_(b?([lr]pop|lmove|lmpop|zpop|zmpop)|xread)/;
+
+/** A blocking command may be counted only when it returns. */
+const servesQueues = (info: Facts): boolean =>
+  Number(info['blocked_clients']) > 0 || Object.keys(info).some((name) => TAKES_A_JOB.test(name));

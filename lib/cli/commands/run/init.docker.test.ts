@@ -46,6 +46,8 @@ services:
     environment: { EXTRA_FLAGS: --user default on >third-secret-3 allkeys +@all }
     command: [sh, -c, 'exec redis-server $$EXTRA_FLAGS']
   sessions: { <<: *redis, command: --maxmemory 64mb --maxmemory-policy allkeys-lru }
+  tasks: { <<: *redis, command: --maxmemory 64mb --maxmemory-policy allkeys-lru }
+  worker: { <<: *redis, command: [sh, -c, 'while :; do redis-cli -h tasks blpop jobs 0; sleep 0.1; done'] }
   locked: { <<: *redis, command: [sh, -c, 'exec redis-server --requirepass $$(date +%N)'] }
   job: { <<: *redis, restart: "no", command: ["true"] }
 secrets: { one: { file: one.txt }, two: { file: two.txt } }`,
@@ -68,8 +70,9 @@ secrets: { one: { file: one.txt }, two: { file: two.txt } }`,
       password: { file: 'compose.yaml', after: 'user default on' },
     },
     'kv-sessions': { protocol: 'redis', nodes: ['sessions'], cache: true },
+    'kv-tasks': { protocol: 'redis', nodes: ['tasks'] },
   });
-  expect(output.match(/a test operation succeeded/g), output).toHaveLength(3);
+  expect(output.match(/a test operation succeeded/g), output).toHaveLength(4);
   expect(output).toMatch(/TODO: locked accepts no login that the project contains: NOAUTH/);
   expect(output).toContain('left out job: a job that has finished');
   expect(output + text).not.toMatch(/-secret-\d/);
@@ -85,6 +88,8 @@ secrets: { one: { file: one.txt }, two: { file: two.txt } }`,
     'kv-mysql-crash',
     'kv-sessions-restart',
     'kv-sessions-crash',
+    'kv-tasks-restart',
+    'kv-tasks-crash',
   ]);
 });
 
