@@ -363,7 +363,7 @@ describe('an overloaded host', () => {
         [ended, never, endedEarly].map(
           (finding) => hostDelayOf({ ...recovery, stalls }, finding, history)?.upToMs,
         ),
-      ).toEqual([2_500, 2_500, undefined]);
+      ).toEqual([5_000, 2_500, undefined]);
     },
   );
 

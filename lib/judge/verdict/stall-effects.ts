@@ -64,11 +64,6 @@ export interface HostDelay {
   readonly because: string;
   /** The largest possible delay. Infinite if the finding is not a duration after a fault. */
   readonly upToMs: number;
-  /**
-   * The delay if the overload has also made the recovery start again, as a second election does. Only the longest
-   * time without an overload is then the cluster's own.
-   */
-  readonly ifRestartedMs?: number;
 }
 
 /** Applies only to timing measures: an overloaded host cannot shorten a time or damage data. */
@@ -99,8 +94,10 @@ export function hostDelayOf(
     from: Math.max(measured.from, from - history.header.stabilityMs),
     until: until + longestDeadline(history),
   }));
+  // It can also make the recovery start again, as a second election does. Only the longest time
+  // without an overload is then the cluster's own.
   const ifRestartedMs = amountOf(finding) - longestBetween(affected, measured);
-  return { because: first.because, upToMs: coveredMs(affected), ifRestartedMs };
+  return { because: first.because, upToMs: Math.max(coveredMs(affected), ifRestartedMs) };
 }
 
 /** The length of the longest part of `whole` that none of the periods covers. */

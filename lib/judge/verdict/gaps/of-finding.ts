@@ -18,9 +18,7 @@ export function gapsOfFinding(
   return [
     ...vainWait(finding, history),
     ...stalled(stall),
-    ...(delay === undefined
-      ? []
-      : [ofHost('slow-host', delay.because, Math.max(delay.upToMs, delay.ifRestartedMs ?? 0))]),
+    ...(delay === undefined ? [] : [ofHost('slow-host', delay.because, delay.upToMs)]),
     ...lateHeal(finding, history),
   ];
 }
