@@ -211,6 +211,7 @@ describe('in a fresh job', () => {
   test.for([
     ['conf/db.cnf', 'conf/db.cnf'],
     ['secrets/db.conf', 'secrets'],
+    ['secrets/patroni.yml', 'secrets'],
   ] as const)(
     'the ignored %s is not judged if the runs get a changed file',
     async ([path, input]) => {

@@ -123,7 +123,7 @@ function byFolder(
   }));
 }
 
-const OF_A_SERVER = /\.(cfg|cnf|conf|config|ini)$/;
+const OF_A_SERVER = /\.(cfg|cnf|conf|config|ini|json|properties|toml|xml|ya?ml)$/;
 
 /**
  * An untracked file without a record is not judged if it may be generated from a changed file: a server's
