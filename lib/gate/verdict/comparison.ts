@@ -49,6 +49,8 @@ export interface CompareOptions extends TestOptions {
   readonly isScreened?: boolean;
   /** Whether each value is from a run that has repeated its fault. */
   readonly isOfSoak?: boolean;
+  /** Whether the nodes report other durability settings under the candidate. */
+  readonly changesDurability?: boolean;
 }
 
 /** The margin of one figure. */
@@ -94,14 +96,11 @@ export function compare(series: Series, given: CompareOptions): Comparison {
   const inMargin = all.filter(
     ({ baseline, candidate }) => candidate.atMost <= withMargin(margin, baseline.atLeast),
   );
-  const isExcusing =
-    measure.kind === 'safety' &&
-    !given.isOfSoak &&
-    spans.baseline.some(({ atLeast }) => atLeast > 0);
+  const isExcusing = measure.kind === 'safety' && spans.baseline.some(({ atLeast }) => atLeast > 0);
   if (
     given.isScreened &&
     !leansWorse &&
-    leavesNoSuspicion(inMargin, [...usable, ...worse], isExcusing ? PAIRS_FOR_DAMAGE : 1)
+    leavesNoSuspicion(inMargin, [...usable, ...worse], isExcusing ? pairsForDamage(given) : 1)
   ) {
     const counted = [...inMargin, ...usable];
     const pairs = new Set(counted.map(({ pair }) => pair)).size;
@@ -133,10 +132,12 @@ export const blocksPass = ({
 type Pair = SpanPair & Pick<Value, 'pair'>;
 
 /**
- * Damage in both arms needs two pairs. With one, a baseline that rarely has it would excuse a
- * candidate that always has it.
+ * Damage in both arms needs two faults in each. With one, a baseline that rarely has it would excuse a
+ * candidate that always has it. Other durability settings may also change its amount, which varies so
+ * widely that it takes nine faults to see it double. A soak test has at least three in each run.
  */
-const PAIRS_FOR_DAMAGE = 2;
+const pairsForDamage = ({ isOfSoak, changesDurability }: CompareOptions): number =>
+  Math.ceil((changesDurability ? 9 : 2) / (isOfSoak ? 3 : 1));
 
 /**
  * The `fewest` pairs are enough if all are within the margin. After one that is not, most of at
@@ -149,7 +150,8 @@ function leavesNoSuspicion(
 ): boolean {
   const others = new Set(counted.map(({ pair }) => pair));
   for (const { pair } of inMargin) others.delete(pair);
-  const isEnough = inMargin.length + others.size >= (others.size === 0 ? fewest : MIN_PAIRS);
+  const isEnough =
+    inMargin.length + others.size >= Math.max(fewest, others.size === 0 ? 0 : MIN_PAIRS);
   return isEnough && inMargin.length > others.size;
 }
 

@@ -6,7 +6,12 @@ import { virtualClock } from '../../testing/simulated/virtual-clock.ts';
 import { defaultMargin, screeningMargin, withMargin } from '../plan/margin.ts';
 import { screened } from '../plan/plan.ts';
 import { runGate } from '../run/run-gate.ts';
-import { type SimulatedFault, simulatedPlan, simulatedRuns } from '../testing/simulated-gate.ts';
+import {
+  type SimulatedFault,
+  type Simulation,
+  simulatedPlan,
+  simulatedRuns,
+} from '../testing/simulated-gate.ts';
 
 /** The RTO of one workload after one fault, in all samples of real gates of harmless changes. */
 interface Recorded {
@@ -53,10 +58,11 @@ const PAIRS = 30;
 async function verdictsOf(
   gates: readonly (readonly SimulatedFault[])[],
   mode: 'thorough' | 'default' = 'thorough',
+  runs?: Simulation['runs'],
 ) {
   const counts = { pass: 0, fail: 0, unknown: 0, error: 0 };
   for (const faults of gates) {
-    const simulation = { scenarios: { a: faults }, capacity: 2 };
+    const simulation = { scenarios: { a: faults }, capacity: 2, ...(runs && { runs }) };
     const clock = virtualClock();
     const whole = simulatedPlan(simulation, { pairs: PAIRS });
     const plan =
@@ -204,6 +210,29 @@ test('by default, a random loss passes if it is unchanged, and seldom if it has 
         "fail": 68.5,
         "gates": 200,
         "pass": 27,
+      },
+    }
+  `);
+}, 120_000);
+
+test('by default, a doubled random loss passes in at most 5 of 100 gates if the nodes report other durability settings', async () => {
+  const runs: Simulation['runs'] = ({ arm }) => ({ durability: { db: arm } });
+  const same = await verdictsOf(lossGates(1), 'default', runs);
+  const twice = await verdictsOf(lossGates(2), 'default', runs);
+  expect(same.pass).toBeGreaterThanOrEqual(90);
+  expect(same.fail).toBeLessThanOrEqual(1);
+  expect(twice.pass).toBeLessThanOrEqual(5);
+  expect({ same, twice }).toMatchInlineSnapshot(`
+    {
+      "same": {
+        "fail": 0,
+        "gates": 200,
+        "pass": 94.5,
+      },
+      "twice": {
+        "fail": 84,
+        "gates": 200,
+        "pass": 5,
       },
     }
   `);

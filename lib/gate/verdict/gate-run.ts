@@ -95,3 +95,11 @@ export function hasSameDurability(system: string, runs: readonly GateRun[]): boo
   const count = (of: (run: GateRun) => unknown): number => new Set(asked.map(of)).size;
   return count(({ arm }) => arm) === 2 && count(({ durability }) => durability?.[system]) === 1;
 }
+
+/** Whether the nodes of any system report other durability settings under the candidate. */
+export function changesDurability(runs: readonly GateRun[]): boolean {
+  const [before, after] = (['baseline', 'candidate'] as const).map(
+    (arm) => runs.find((run) => run.arm === arm && run.durability)?.durability ?? {},
+  );
+  return Object.entries(before ?? {}).some(([system, own]) => (after?.[system] ?? own) !== own);
+}

@@ -4,7 +4,7 @@ import type { Subject } from '../../judge/verdict/measure.ts';
 import type { Arm } from '../diff/arms.ts';
 import type { Margin } from '../plan/margin.ts';
 import type { PlannedFault, PlannedScenario } from '../plan/plan.ts';
-import type { GateRun } from './gate-run.ts';
+import { changesDurability, type GateRun } from './gate-run.ts';
 import { aboutFault, type Outcome, type Sample } from './outcome.ts';
 
 /**
@@ -68,9 +68,15 @@ export const withSoaksPooled = (groups: readonly Group[]): readonly Group[] =>
 export const isScreened = ({ fault, planned }: Group): boolean =>
   (fault ? [fault] : planned.faults).every((one) => one.isScreened) && planned.faults.length > 0;
 
-/** The margin of a group. The wider margin for losses applies only in a screening. */
-export const marginFor = (group: Group, { ofLoss, ...plain }: Margin): Margin =>
-  isScreened(group) && ofLoss !== undefined ? { ...plain, ofLoss } : plain;
+/** The margin of a group. The wider margin for losses applies only in a screening of the same durability. */
+export const marginFor = (
+  group: Group,
+  { ofLoss, ...plain }: Margin,
+  runs: readonly GateRun[],
+): Margin =>
+  isScreened(group) && ofLoss !== undefined && !changesDurability(runs)
+    ? { ...plain, ofLoss }
+    : plain;
 
 export const ofArm = <T extends Pick<Outcome, 'arm'>>(
   outcomes: readonly T[],

@@ -8,7 +8,7 @@ import { blocksPass, type Comparison, compare } from './comparison.ts';
 import { conclude, type Found } from './conclude.ts';
 import { earlyVerdict } from './early-verdict.ts';
 import { type UsingRuns, withUnusedParts } from './exercised/unused.ts';
-import { type GateRun, isReused } from './gate-run.ts';
+import { changesDurability, type GateRun, isReused } from './gate-run.ts';
 import {
   type Group,
   groupsOf,
@@ -107,11 +107,12 @@ function findingsOf(groups: readonly Group[], plan: GatePlan, runs: readonly Gat
       const isOfSoak = group.planned.faults.some(({ isSoak }) => isSoak);
       return series.map((one) =>
         compare(one, {
-          margin: marginFor(group, plan.margin),
+          margin: marginFor(group, plan.margin, runs),
           comparisons,
           planned: plan.pairs,
           isScreened: isScreened(group),
           isOfSoak,
+          changesDurability: changesDurability(runs),
         }),
       );
     }),

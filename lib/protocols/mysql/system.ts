@@ -158,7 +158,12 @@ async function followedOfPair(
   return links.length === 2 ? nodes.filter((_, index) => links[1 - index] === 'up') : [];
 }
 
-const FLUSHING = ['innodb_flush_log_at_trx_commit', 'sync_binlog', 'datadir'];
+const FLUSHING = [
+  'innodb_flush_log_at_trx_commit',
+  'innodb_flush_log_at_timeout',
+  'sync_binlog',
+  'datadir',
+];
 
 const OF_GALERA = {
   loss: [...FLUSHING, 'pc.ignore_sb'],

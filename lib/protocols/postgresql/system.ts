@@ -30,7 +30,13 @@ const USER_WITHOUT_STATS =
   "SELECT quote_ident(current_user) WHERE NOT pg_has_role('pg_read_all_stats', 'USAGE')";
 
 const KEY_NAMES: KeyNames = {
-  loss: ['fsync', 'synchronous_commit', 'synchronous_standby_names', 'data_directory'],
+  loss: [
+    'fsync',
+    'synchronous_commit',
+    'wal_writer_delay',
+    'synchronous_standby_names',
+    'data_directory',
+  ],
   recovery: ['synchronous_standby_names', 'primary_slot_name', 'wal_keep_size', 'max_connections'],
 };
 
