@@ -11,6 +11,7 @@ import { defaultMargin } from '../gate/plan/margin.ts';
 import { prepareGate } from '../gate/prepare/files-gate.ts';
 import { baselineStore } from '../gate/run/baseline-store.ts';
 import type { GateRun } from '../gate/verdict/gate-run.ts';
+import { planRun } from '../run/plan-run.ts';
 import { configured, prepareRun } from '../run/prepare-run.ts';
 import { recordRun } from '../run/record-run.ts';
 import { withLogFiles } from '../run/recording/log-files.ts';
@@ -112,6 +113,7 @@ test('a masked scenario is replayed with its secrets on its host, and is refused
   cpSync(folder, elsewhere, { recursive: true });
   const masked = readScenario(join(elsewhere, 'scenario.yaml'));
   await expect(prepareRun(masked)).rejects.toThrow('found them masked');
+  await expect(planRun(masked)).rejects.toThrow('found them masked');
 
   const copies = join(cache, 'blackstart', 'unmasked');
   expect(filesWithSecrets(copies)).toHaveLength(1);

@@ -35,7 +35,7 @@ import { refusalOf } from './preflight/check-scenario.ts';
 import { memoryWarnings, needsWithData } from './preflight/data-size.ts';
 import { historyMiBOf, lackOfSpace } from './preflight/run-size.ts';
 import { unappliedSettings } from './preflight/unapplied-settings.ts';
-import { configured } from './prepare-run.ts';
+import { assertHasSecrets, configured } from './prepare-run.ts';
 import { newSeed } from './run-id.ts';
 import { type VersionChoices, versionFlags } from './selection/with-versions.ts';
 import { type EarlierRuns, type EarlierRunsFinder, earlierRunsIn } from './store/earlier-runs.ts';
@@ -105,6 +105,7 @@ export async function planRun(
     checkCapabilities = capabilityChecker(env),
   }: PlanOptions = {},
 ): Promise<RunPlan> {
+  assertHasSecrets(wanted);
   const scenario = configured(wanted, { config, profile, versions });
   const { topology } = scenario;
   checkDiskFaults(scenario);

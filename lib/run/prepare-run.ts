@@ -161,7 +161,7 @@ export async function prepareRun(
 }
 
 /** Refuses a saved scenario whose secrets are masked. A step with `***` as its password would look like a failure of the product. */
-function assertHasSecrets({ file = '' }: Scenario): void {
+export function assertHasSecrets({ file = '' }: Scenario): void {
   if (!isMasked(unmaskedPath(file))) return;
   throw new UsageError(`${file}: expected a scenario with its secrets, found them masked`, {
     hint: 'Run the original scenario. Or replace each *** in this file, and delete its first line.',
