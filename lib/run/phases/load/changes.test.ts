@@ -354,7 +354,7 @@ describe('connections', () => {
     expect(verdict).toMatchObject({ kind: 'fail', because: expect.stringContaining('is 153') });
   });
 
-  test('that look open, and get no answer, are not counted', async () => {
+  test('that look open, and get no answer, count as refused', async () => {
     const { verdict } = await run({
       system: served({ dead: 83 }),
       schedule,
