@@ -30,6 +30,7 @@ test('the sentinel of a replaced machine is a new voter, and the others still co
       ask(3, 'info', 'sentinel'),
     ],
     expect: [nothingLost],
+    waivers: [{ measure: 'missed-load', reason: 'It replaces a replica, and tests no failover.' }],
     timing: { steadyMs: 1_000, stabilityMs: 1_000 },
   });
   const { history, verdict } = (await runScenario(scenario)).report;
