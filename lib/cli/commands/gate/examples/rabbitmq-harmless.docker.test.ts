@@ -6,6 +6,6 @@ beforeAll(async () => void (await setUpCompose()));
 test('a renewed certificate passes', GATE_WITHIN, async () => {
   expect(await gateExample('rabbitmq', 'harmless')).toEqual({
     verdict: 'pass',
-    because: expect.stringMatching(/^no regression in \d+ samples/),
+    because: expect.stringMatching(/^no regression in \d+ sample/),
   });
 });
