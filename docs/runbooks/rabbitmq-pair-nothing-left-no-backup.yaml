@@ -20,8 +20,9 @@ schedule:
   - at: after previous
     step: start-service
     target: { named: [rabbitmq-2] }
+  # A blank node looks for its peers for about a minute, and then starts alone.
   - at: after previous
-    step: wait
+    step: { wait: { withinMs: 3m } }
     target: { named: [rabbitmq-2] }
   - at: after previous
     step: start-service
