@@ -17,13 +17,13 @@ schedule:
   - at: after previous
     fault: { replace: { offFor: 1s } }
     target: all
+  # Start the first node of the peer list first. Another blank node would look for its peers for about a minute.
   - at: after previous
     step: start-service
-    target: { named: [rabbitmq-2] }
-  # A blank node looks for its peers for about a minute, and then starts alone.
+    target: { named: [rabbitmq-1] }
   - at: after previous
-    step: { wait: { withinMs: 3m } }
-    target: { named: [rabbitmq-2] }
+    step: wait
+    target: { named: [rabbitmq-1] }
   - at: after previous
     step:
       exec:
@@ -36,13 +36,13 @@ schedule:
           }
           END
           rabbitmqctl import_definitions /tmp/definitions.json
-    target: { named: [rabbitmq-2] }
+    target: { named: [rabbitmq-1] }
   - at: after previous
     step: start-service
-    target: { named: [rabbitmq-1] }
+    target: { named: [rabbitmq-2] }
   - at: after previous
     step: { wait: { until: replica } }
-    target: { named: [rabbitmq-1] }
+    target: { named: [rabbitmq-2] }
 expect:
   - no-phantoms
   - { measure: rto.all, atMost: 90s }
