@@ -232,7 +232,12 @@ const SCHEDULE = [
   { at: 'after recovery', step: READ_CGROUP, target: { machine: 1 } },
   ...Object.entries(EVERY_FAULT).flatMap(([kind, settings]) => [
     ...(kind === 'reset-peers' ? [{ at: 'after previous', step: CONNECT, target }] : []),
-    { at: 'after previous', fault: { [kind]: settings }, target },
+    {
+      at: 'after previous',
+      fault: { [kind]: settings },
+      // An older copy differs only if the load writes to the file, and it writes to the first machine.
+      target: kind === 'file-damage' ? { machine: 1 } : target,
+    },
   ]),
 ];
 
