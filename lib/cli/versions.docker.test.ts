@@ -74,7 +74,7 @@ test.for([
   ['redis-sentinel', 'redis', 'blackstart-test/redis:1', 'Redis'],
   ['galera', 'galera', 'blackstart-test/mariadb:1', 'MariaDB'],
 ] as const)('%s runs from a user’s image', async ([topology, on, image, product]) => {
-  const kill = '{ at: 0, fault: { kill: { downFor: 1s } }, target: { machine: 3 } }';
+  const kill = `{ at: 0, fault: { kill: { downFor: 1s } }, target: { role: serving, of: ${on} } }`;
   const { status, output, report } = await run(['own.yaml', '--image', image], {
     'own.yaml': scenario(topology, on, kill),
   });
