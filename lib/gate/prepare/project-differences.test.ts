@@ -208,27 +208,41 @@ describe('in a fresh job', () => {
     expect((await gate('shared')).notJudged).toEqual(['conf/kv.key: used by both versions']);
   });
 
+  const mountChanged = ({ write, git, exercised }: Project) => {
+    write('conf/settings.yml');
+    git('add', '--all');
+    exercised.push({ file: 'conf/settings.yml', change: 'added', status: 'exercised', reason: '' });
+  };
+
   test.for([
-    ['conf/db.cnf', 'conf/db.cnf'],
-    ['secrets/db.conf', 'secrets'],
-    ['secrets/patroni.yml', 'secrets'],
+    ['conf/db.cnf', 'conf/db.cnf', 'new'],
+    ['secrets/db.conf', 'secrets', 'new'],
+    ['secrets/patroni.yml', 'secrets', 'new'],
+    ['secrets/Caddyfile', 'secrets', ':80 {\n  reverse_proxy web:80\n}\n'],
+    ['secrets/users.acl', 'secrets', 'user replica on >hunter2 +psync\r\n'],
+    ['secrets/plugin.jar', 'secrets', 'PK\x03\x04\0\0'],
   ] as const)(
     'the ignored %s is not judged if the runs get a changed file',
-    async ([path, input]) => {
-      const { write, git, gate, exercised } = await project('fresh');
-      write(path);
+    async ([path, input, text]) => {
+      const one = await project('fresh');
+      const { write, gate } = one;
+      write(path, text);
       write('compose.yaml', '# a comment');
       expect((await gate('shared')).notJudged).toEqual([]);
-      write('conf/settings.yml');
-      git('add', '--all');
-      exercised.push({
-        file: 'conf/settings.yml',
-        change: 'added',
-        status: 'exercised',
-        reason: '',
-      });
+      mountChanged(one);
       expect((await gate('shared')).notJudged).toEqual([`${input}: used by both versions`]);
       expect((await gate('shared', input)).notJudged).toEqual([]);
     },
   );
+
+  test('credentials and the files of the host are not taken for generated files', async () => {
+    const one = await project('fresh');
+    one.write('.env', '# The database.\r\nexport TITLE="a b"\r\nuser=root\r\n\r\nA = 1\r\n');
+    one.write('secrets/htpasswd', 'ann:$apr1$a$b\nbob:$apr1$c$d\n');
+    one.write('secrets/db.crt', 'Bag Attributes\n-----BEGIN CERTIFICATE-----\nMIIB\n');
+    one.write('secrets/empty', '');
+    one.write(join(one.outside, 'localtime'), 'TZif2\0\0');
+    mountChanged(one);
+    expect((await one.gate('shared')).notJudged).toEqual([]);
+  });
 });

@@ -1,5 +1,5 @@
 import { existsSync, realpathSync } from 'node:fs';
-import { basename, dirname, isAbsolute, join, parse, relative, resolve } from 'node:path';
+import { dirname, isAbsolute, join, relative, resolve } from 'node:path';
 import {
   type InputState,
   inputRecord,
@@ -14,16 +14,13 @@ import { isWithin, realPlace } from '../../../core/user-files/paths.ts';
 import { fullName } from '../../../model/cluster/image-name.ts';
 import type { Inputs, ProjectFolders } from '../../../model/deployment/versions.ts';
 import { type AcceptPattern, withAccepted } from '../accept.ts';
+import { type Sources, unlessGenerated } from './generated-inputs.ts';
 import { sharedInput } from './shared-inputs.ts';
-import type { TrackedChange } from './tracked-files.ts';
 
-export interface RecordedOptions {
+export interface RecordedOptions extends Sources {
   readonly folders: ProjectFolders;
   /** The candidate's inputs, for each topology. */
   readonly inputs: readonly Inputs[];
-  readonly tracked: readonly TrackedChange[];
-  /** The differences of the two versions' own files. */
-  readonly own: readonly Difference[];
   readonly accept: readonly AcceptPattern[];
 }
 
@@ -59,9 +56,9 @@ export async function comparedWithRecord(
       const isSame =
         (isFile || parts.length > 0) &&
         parts.every((part) => stateOf(part) === 'same' || part[1].value === undefined);
-      return isSame
-        ? []
-        : withAccepted(isFile ? unlessGenerated(about, parts, sources) : about, accept);
+      if (isSame) return [];
+      const paths = parts.map(([key]) => key);
+      return withAccepted(isFile ? unlessGenerated(about, paths, sources) : about, accept);
     }
     const changes = changed.map((part) => {
       const [key, { value }] = part;
@@ -121,36 +118,4 @@ function byFolder(
     parts,
     about: sharedInput(near(path), 'git does not track it'),
   }));
-}
-
-const OF_A_SERVER = /\.(cfg|cnf|conf|config|ini|json|properties|toml|xml|ya?ml)$/;
-
-/**
- * An untracked file without a record is not judged if it may be generated from a changed file: a server's
- * configuration from any, and another file from one of its name, such as `users.json.j2`. The runs get that source
- * too, but nothing in them renders it.
- */
-function unlessGenerated(
-  input: Difference,
-  parts: readonly Part[],
-  { tracked, own }: Pick<RecordedOptions, 'tracked' | 'own'>,
-): Difference {
-  const hasConfiguration = parts.some(([path]) => OF_A_SERVER.test(path));
-  const start = `${parse(input.file).name}.`;
-  const read = tracked.filter(({ isRead }) => isRead);
-  const source =
-    read.find(
-      ({ file }) => dirname(file) === dirname(input.file) && basename(file).startsWith(start),
-    ) ??
-    read.find(
-      ({ file }) =>
-        hasConfiguration && own.some((one) => one.file === file && one.status === 'exercised'),
-    );
-  return source === undefined
-    ? input
-    : {
-        ...input,
-        status: 'not judged',
-        reason: `it may be made from ${source.file}, which has changed`,
-      };
 }
