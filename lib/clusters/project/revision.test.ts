@@ -1,4 +1,14 @@
-import { globSync, readdirSync, readFileSync, renameSync, writeFileSync } from 'node:fs';
+import {
+  chmodSync,
+  globSync,
+  lstatSync,
+  readdirSync,
+  readFileSync,
+  readlinkSync,
+  renameSync,
+  symlinkSync,
+  writeFileSync,
+} from 'node:fs';
 import { basename, join } from 'node:path';
 import { execaSync } from 'execa';
 import { afterEach, expect, test, vi } from 'vitest';
@@ -7,6 +17,12 @@ import { checkOut, removeCheckouts } from './revision.ts';
 
 afterEach(() => vi.unstubAllEnvs());
 
+const gitIn =
+  (top: string) =>
+  (...words: string[]) =>
+    execaSync('git', ['-C', top, '-c', 'user.name=t', '-c', 'user.email=t@localhost', ...words])
+      .stdout;
+
 test('a revision has its own files, and the ignored ones of the work tree', () => {
   vi.stubEnv('XDG_CACHE_HOME', temporaryFolder());
   const top = temporaryFolder({
@@ -14,9 +30,7 @@ test('a revision has its own files, and the ignored ones of the work tree', () =
     'ha/compose.yaml': 'old',
     'ha/keys/key': 'key',
   });
-  const git = (...words: string[]) =>
-    execaSync('git', ['-C', top, '-c', 'user.name=t', '-c', 'user.email=t@localhost', ...words])
-      .stdout;
+  const git = gitIn(top);
   git('init');
   git('add', '--all');
   git('commit', '-m', 'old');
@@ -38,4 +52,27 @@ test('a revision has its own files, and the ignored ones of the work tree', () =
   removeCheckouts();
   expect(() => readdirSync(folder)).toThrow('ENOENT');
   expect(readFileSync(join(top, 'ha/keys/key'), 'utf8')).toBe('key');
+});
+
+test('an ignored folder is linked, or copied as it is now with its modes and links', () => {
+  vi.stubEnv('XDG_CACHE_HOME', temporaryFolder());
+  const top = temporaryFolder({
+    '.gitignore': 'keys/\nlarge/\n',
+    'keys/a/key': 'old',
+    'large/x': '',
+  });
+  chmodSync(join(top, 'keys/a'), 0o710);
+  symlinkSync('a/key', join(top, 'keys/current'));
+  for (const words of [['init'], ['add', '--all'], ['commit', '-m', 'old']]) gitIn(top)(...words);
+  expect(checkOut('HEAD', top).links.map((one) => basename(one))).toEqual(['keys', 'large']);
+  const { copy, links } = checkOut('HEAD', top, ['keys']);
+  expect(links).toEqual([join(copy, 'large')]);
+  expect(lstatSync(join(copy, 'keys/a')).mode & 0o777).toBe(0o710);
+  expect(readlinkSync(join(copy, 'keys/current'))).toBe('a/key');
+  writeFileSync(join(top, 'keys/a/key'), 'new');
+  expect(
+    [copy, checkOut('HEAD', top, ['keys']).copy].map((one) =>
+      readFileSync(join(one, 'keys/current'), 'utf8'),
+    ),
+  ).toEqual(['old', 'new']);
 });

@@ -8,6 +8,7 @@ import {
   lstatSync,
   mkdirSync,
   readdirSync,
+  readlinkSync,
   realpathSync,
   renameSync,
   rmSync,
@@ -20,7 +21,8 @@ import { homedir } from 'node:os';
 import { basename, dirname, join, relative } from 'node:path';
 import { monotonicClock } from '../../core/async/clock.ts';
 import { UsageError } from '../../core/errors/errors.ts';
-import { foldersAbove, realPlace } from '../../core/user-files/paths.ts';
+import { type MountedFile, unlessForbidden, walk } from '../../core/user-files/mounted-files.ts';
+import { foldersAbove, isWithin, realPlace } from '../../core/user-files/paths.ts';
 import type { Checkout } from '../../model/deployment/versions.ts';
 import { ownerState, thisProcess } from '../../platforms/docker/api/owner.ts';
 import { commitOf, git, gitPaths } from './git.ts';
@@ -35,9 +37,14 @@ const KEPT_MS = 7 * 24 * 3_600_000;
  * Checks a git revision out with its submodules, without changing the repository. Files that git
  * ignores, such as `.env` or keys, are those of the work tree. So are owners, modes and empty folders.
  *
+ * @param copied The ignored folders and links to copy, from the top of the work tree. The others are linked, because they may be large.
  * @throws UsageError if there is no such revision
  */
-export function checkOut(revision: string, folder: string): Checkout {
+export function checkOut(
+  revision: string,
+  folder: string,
+  copied: readonly string[] = [],
+): Checkout {
   const commit = commitOf(folder, revision);
   const top = git(folder, ['rev-parse', '--show-toplevel'])?.trim();
   if (commit === undefined || top === undefined) {
@@ -50,13 +57,16 @@ export function checkOut(revision: string, folder: string): Checkout {
   const borrowed = trees
     .flatMap(({ path }) => untrackedIn(join(top, path)).map((one) => join(path, one)))
     .filter((path) => !tracked.has(path));
-  const stamps = borrowed.map((path) => [
-    path,
-    path.endsWith('/') || statSync(join(top, path)).ctimeMs,
-  ]);
+  const isLinked = (path: string): boolean =>
+    !lstatSync(join(top, path)).isFile() && !copied.some((one) => isWithin(path, one));
+  const linked = borrowed.filter(isLinked).map((path) => path.replace(/\/$/, ''));
+  const files = borrowed
+    .filter((path) => !isLinked(path))
+    .flatMap((path) => [...walk(join(top, path), lstatSync(join(top, path)))]);
+  const stamps = [linked, files.map(({ path, stats }) => [path, stats.ctimeMs])];
   const absent = trees.flatMap(({ path, gitFolder }) => (gitFolder === undefined ? path : []));
   const unrecorded = unrecordedIn(top, {
-    tracked: [...tracked],
+    present: [...tracked, ...files.map(({ path }) => relative(top, path))],
     untracked: trees.flatMap(({ path }) => untrackedFolders(top, path)),
   });
   const key = createHash('sha256')
@@ -73,7 +83,10 @@ export function checkOut(revision: string, folder: string): Checkout {
       throw new UsageError(`--baseline: git could not check out ${revision}`, {
         hint: 'Check it out yourself, and give its folder.',
       });
-    for (const path of borrowed) addUntracked(join(top, path), join(copyIn(draft), path));
+    for (const path of linked)
+      addIfMissing(join(copyIn(draft), path), (to) => symlinkSync(join(top, path), to));
+    for (const file of files)
+      addIfMissing(join(copyIn(draft), relative(top, file.path)), (to) => copyTo(to, file));
     addUnrecorded(copyIn(draft), unrecorded);
     if (existsSync(place)) rmSync(draft, { recursive: true });
     else renameSync(draft, place);
@@ -81,7 +94,10 @@ export function checkOut(revision: string, folder: string): Checkout {
   keepOnlyRecent(place);
   const copy = copyIn(place);
   const own = join(copy, relative(top, realpathSync(folder)));
-  return { folder: own, commit, top, copy, borrowed, absent };
+  const links = linked
+    .map((path) => join(copy, path))
+    .filter((path) => lstatSync(path, { throwIfNoEntry: false })?.isSymbolicLink());
+  return { folder: own, commit, top, copy, borrowed, links, absent };
 }
 
 /**
@@ -165,12 +181,18 @@ const untrackedFolders = (top: string, tree: string): readonly string[] =>
     .filter((path) => path.endsWith('/'))
     .map((path) => join(tree, path));
 
-/** Copies an untracked file into a checkout. A folder is linked instead, because it may be large. */
-function addUntracked(from: string, to: string): void {
-  if (existsSync(to)) return;
-  mkdirSync(dirname(to), { recursive: true });
-  if (statSync(from).isFile()) copyFileSync(from, to);
-  else symlinkSync(from, to.replace(/\/$/, ''));
+/** The revision may have a file that the work tree now ignores. */
+function addIfMissing(path: string, add: (path: string) => void): void {
+  if (lstatSync(path, { throwIfNoEntry: false })) return;
+  mkdirSync(dirname(path), { recursive: true });
+  add(path);
+}
+
+/** Leaves out sockets, and files that this user may not read. */
+function copyTo(to: string, { path, stats }: MountedFile): void {
+  if (stats.isDirectory()) mkdirSync(to);
+  else if (stats.isSymbolicLink()) symlinkSync(readlinkSync(path), to);
+  else if (stats.isFile()) unlessForbidden(() => copyFileSync(path, to));
 }
 
 /** Each process that uses a checkout leaves an empty file, named with this prefix and the id of the process. */
@@ -203,10 +225,10 @@ interface Unrecorded {
 
 function unrecordedIn(
   top: string,
-  { tracked, untracked }: Readonly<Record<'tracked' | 'untracked', readonly string[]>>,
+  { present, untracked }: Readonly<Record<'present' | 'untracked', readonly string[]>>,
 ): Unrecorded {
   const emptyFolders = untracked.flatMap((path) => emptyTree(top, path));
-  const modes = [...tracked, ...foldersAbove(tracked), ...emptyFolders]
+  const modes = [...present, ...foldersAbove(present), ...emptyFolders]
     .filter((path) => existsSync(join(top, path)))
     .map((path) => {
       const { mode, uid, gid } = statSync(join(top, path));

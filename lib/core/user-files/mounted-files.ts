@@ -46,7 +46,8 @@ export function filesBelow(roots: readonly string[]): readonly MountedFile[] {
   return [...found.values()];
 }
 
-function* walk(path: string, stats: Stats | undefined): Generator<MountedFile> {
+/** A file, or a folder and then its contents. Links inside it are not followed. */
+export function* walk(path: string, stats: Stats | undefined): Generator<MountedFile> {
   if (stats === undefined) return;
   yield { path, stats };
   if (!stats.isDirectory()) return;

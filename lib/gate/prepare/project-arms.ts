@@ -3,6 +3,7 @@ import { join, relative, resolve } from 'node:path';
 import { checkOut } from '../../clusters/project/revision.ts';
 import { deploymentTopology } from '../../clusters/project/topology.ts';
 import { UsageError } from '../../core/errors/errors.ts';
+import { distinct } from '../../core/lists.ts';
 import { isWithin } from '../../core/user-files/paths.ts';
 import { PROJECT_FILE } from '../../core/user-files/project-file.ts';
 import { type CopyOf, readingCopy } from '../../model/deployment/copy-of.ts';
@@ -77,9 +78,29 @@ export const projectScenariosIn = (folder: string): readonly Scenario[] =>
  */
 export function projectArms(
   candidates: readonly Scenario[],
+  options: ProjectArmsOptions,
+): ProjectArms {
+  const { baseline, candidate } = options;
+  const checkout = checkoutOf(baseline, candidate);
+  const project = armsWith(checkout, candidates, options);
+  if (checkout === undefined || checkout.links.length === 0) return project;
+  // Only the baseline's project says which of the ignored folders it needs as copies.
+  const copied = distinct(project.baselines.map(({ topology }) => topology))
+    .map(deploymentIn)
+    .flatMap(({ platform, plan }) =>
+      ofBaseline(baseline, () => platform.unfollowedLinks?.(plan, checkout.links) ?? []),
+    )
+    .map((link) => relative(checkout.copy, link));
+  return copied.length === 0
+    ? project
+    : armsWith(checkOut(baseline, candidate, copied), candidates, options);
+}
+
+function armsWith(
+  checkout: ProjectFolders['checkout'],
+  candidates: readonly Scenario[],
   { baseline, candidate, scenario: chosen, accept = [] }: ProjectArmsOptions,
 ): ProjectArms {
-  const checkout = checkoutOf(baseline, candidate);
   const folder = checkout?.folder ?? resolve(baseline);
   const folders = { baseline: folder, candidate: resolve(candidate), checkout };
   const copyOf = checkout

@@ -42,6 +42,8 @@ export interface DeploymentPlatform<
   makeRoom?(run: Plan, revision: Arriving<Plan>): Room;
   fingerprint(plan: Plan): Fingerprint;
   inputs(plan: Plan): Inputs;
+  /** Those of these symbolic links whose contents a run needs, and would not get. Absent if it follows every link. */
+  unfollowedLinks?(plan: Plan, links: readonly string[]): readonly string[];
   /** Absent if every file of the fingerprint reaches a machine. */
   readonly sideFiles?: SideFiles<Plan>;
   compare(baseline: Version<Plan>, candidate: Version<Plan>, folders: ProjectFolders): Compared;

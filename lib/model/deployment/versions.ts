@@ -83,6 +83,8 @@ export interface Checkout {
   readonly copy: string;
   /** The paths from the top that the revision lacks, and that it got from the work tree. */
   readonly borrowed: readonly string[];
+  /** The absolute paths of those among them that are symbolic links into the work tree. */
+  readonly links: readonly string[];
   /** The submodules that are empty, because this clone lacks their commit. */
   readonly absent: readonly string[];
 }

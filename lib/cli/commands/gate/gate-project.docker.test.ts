@@ -113,6 +113,23 @@ describe('each arm is made from its own files', () => {
     expect(await gate()).toMatchObject({ status: 2, lines: ['not judged: conf/x'] });
   });
 
+  test.for([
+    ['a mounted folder', 'volumes: [./conf:/conf]', '/conf'],
+    ['a build', 'build: .', 'conf'],
+    ['a build that takes one of its files', 'build: .', 'conf/private/password'],
+  ])('an ignored folder in %s is no difference', async ([, a = '', source]) => {
+    const { write, gate } = project({
+      '.gitignore': 'private/\n',
+      Dockerfile: `FROM ${base}\nCOPY ${source} /copy\n`,
+      'compose.yaml': composeWith(a),
+      'conf/private/password': 'hunter2',
+    });
+    const accepted = ['--accept', 'conf/private', base];
+    expect(await gate(...accepted)).toMatchObject(IDENTICAL);
+    write('conf/private/password', 'hunter3');
+    expect(await gate(...accepted)).toMatchObject({ status: 0, scenarios: undefined });
+  });
+
   test('a copy of a folder that still mounts the original is not identical', async () => {
     const { cwd, gate } = project({ 'compose.yaml': composeWith('volumes: [HERE/conf:/conf]') });
     const copy = temporaryFolder();

@@ -4,7 +4,7 @@ import { diskSize } from '../../../core/schema/disk-size.ts';
 import { file } from '../../../core/schema/folder.ts';
 import type { DeploymentPlatform } from '../../../model/deployment/platform.ts';
 import { fingerprintOf } from '../project/fingerprint.ts';
-import { inputsOf } from '../project/inputs.ts';
+import { inputsOf, unfollowedLinks } from '../project/inputs.ts';
 import { machineSchema } from '../project/placement.ts';
 import type { ComposePlan } from '../project/plan.ts';
 import { WORDING } from '../project/wording.ts';
@@ -66,6 +66,7 @@ export const composeDeployment: DeploymentPlatform<z.output<typeof options>, Com
   makeRoom,
   fingerprint: fingerprintOf,
   inputs: inputsOf,
+  unfollowedLinks,
   compare: compareProjects,
   shardParts,
 };

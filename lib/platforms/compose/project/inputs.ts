@@ -1,6 +1,7 @@
 import { existsSync } from 'node:fs';
 import { isAbsolute, join } from 'node:path';
 import { isDeepStrictEqual } from 'node:util';
+import { isWithin, realPlace } from '../../../core/user-files/paths.ts';
 import type { Inputs } from '../../../model/deployment/versions.ts';
 import { buildsOf, dockerfilePath, pathsOfBuild } from './builds.ts';
 import { hostPathsOf } from './host-access.ts';
@@ -51,6 +52,21 @@ export function inputsOf(
     remote: [...new Set(remote)],
     fromShell: shellVariables(source, project),
   };
+}
+
+/** Docker follows a link that is mounted itself, but none inside a mounted folder, and none that leaves a build's context. */
+export function unfollowedLinks(plan: ComposePlan, links: readonly string[]): readonly string[] {
+  const { project } = plan;
+  const mounted = [
+    ...scriptPathsOf(plan),
+    ...Object.values(project.services).flatMap((service) => hostPathsOf(service, project)),
+  ].map((path) => realPlace(path));
+  const built = buildsOf(plan).builds.flatMap(({ build }) => pathsOfBuild(build));
+  return links.filter(
+    (link) =>
+      mounted.some((folder) => isWithin(link, folder)) ||
+      built.some((path) => isWithin(link, path) || isWithin(path, link)),
+  );
 }
 
 const ignoreFilesOf = (build: NonNullable<ComposeService['build']>): readonly string[] =>
