@@ -308,6 +308,24 @@ describe('what no run starts is not judged', () => {
     expect(stdout).not.toContain('sha256 ');
   });
 
+  test('and the diff shows no password file, and no file that is not in git', async () => {
+    const outside = temporaryFolder({ users: 'ann of-outside' });
+    const { cwd, write } = project({ '.gitignore': 'private/\n', 'conf/users': 'ann today' });
+    git(cwd, 'rm', '--cached', 'conf/users');
+    write('.gitignore', 'private/\nusers\n');
+    write('conf/users', 'ann of-rotated');
+    write('private/users', 'ann of-ignored');
+    write('conf/login', 'of-tracked==\n');
+    write('conf/x', 'timeout 5');
+    write('compose.yaml', composeWith(`volumes: [./conf:/c, ./private:/p, "${outside}:/o"]`));
+    const env = { XDG_CACHE_HOME: temporaryFolder() };
+    const words = ['gate', '--baseline', 'HEAD', '--dry-run'];
+    const { stdout } = await runInProcess(words, { cwd, env });
+    expect(stdout).toContain('+timeout 5');
+    expect(stdout).toContain('private/users: added');
+    expect(stdout).not.toMatch(/of-(outside|rotated|ignored|tracked)/);
+  });
+
   test('and it rules out a pass of the runs', async () => {
     const { write, gate } = project({});
     write('compose.yaml', composeWith('ports: ["80:80"], restart: always'));

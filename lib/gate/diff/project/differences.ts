@@ -22,6 +22,7 @@ import type { Arm } from '../arms.ts';
 import { compareStates } from '../changed-paths.ts';
 import { type Change, changeWriter } from '../patches.ts';
 import { sharedInputs } from './shared-inputs.ts';
+import { shownTexts } from './shown-texts.ts';
 
 /** One arm of a gate on a user's deployment. */
 export interface ProjectArm extends Deployment {
@@ -76,8 +77,11 @@ export function projectDifferences(
   const accepted = acceptedSideFiles(changed, [baseline, candidate], acceptance);
   const files = changed.filter(({ path }) => !accepted.some(({ file }) => file === path));
   const secrets = [...inputs.baseline.secretFiles, ...inputs.candidate.secretFiles];
-  const shownText = (file: MountedFile | undefined) =>
-    file === undefined || secrets.includes(file.path) || isKey(file) ? undefined : textOf(file);
+  const shownText = shownTexts(
+    files.flatMap(({ old, now }) => [old ?? [], now ?? []].flat()),
+    secrets,
+    folders.checkout,
+  );
   const known = [
     ...inProject.differences,
     ...images,
@@ -129,9 +133,6 @@ const yamlOf = ({ project }: Fingerprint): string =>
     blockQuote: false,
     doubleQuotedMinMultiLineLength: Number.MAX_SAFE_INTEGER,
   }).replaceAll(/, sha256 [\da-f]{12}\b/g, '');
-
-/** A private key gets no diff. Masking finds a key by its first line, which a hunk may lack. */
-const isKey = (file: MountedFile): boolean => /PRIVATE KEY-----/.test(textOf(file) ?? '');
 
 function changedFiles(
   before: Fingerprint,
