@@ -24,6 +24,10 @@ export function git(
 export const gitPaths = (...question: Parameters<typeof git>): readonly string[] =>
   (git(...question) ?? '').split('\0').filter((path) => path !== '');
 
+/** The real path of the top of the work tree. Undefined outside a repository. */
+export const topOf = (folder: string): string | undefined =>
+  git(folder, ['rev-parse', '--show-toplevel'])?.trim();
+
 /** Undefined if the revision is no commit. */
 export const commitOf = (folder: string, revision: string): string | undefined =>
   git(folder, [

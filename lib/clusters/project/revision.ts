@@ -25,7 +25,7 @@ import { type MountedFile, unlessForbidden, walk } from '../../core/user-files/m
 import { foldersAbove, isWithin, realPlace } from '../../core/user-files/paths.ts';
 import type { Checkout } from '../../model/deployment/versions.ts';
 import { ownerState, thisProcess } from '../../platforms/docker/api/owner.ts';
-import { commitOf, git, gitPaths } from './git.ts';
+import { commitOf, git, gitPaths, topOf } from './git.ts';
 
 /** A checkout holds the project's secrets, so it is not kept among the reports, which CI uploads. */
 const cache = (): string =>
@@ -46,7 +46,7 @@ export function checkOut(
   copied: readonly string[] = [],
 ): Checkout {
   const commit = commitOf(folder, revision);
-  const top = git(folder, ['rev-parse', '--show-toplevel'])?.trim();
+  const top = topOf(folder);
   if (commit === undefined || top === undefined) {
     throw new UsageError(`--baseline: expected a folder or a git revision, found '${revision}'`, {
       hint: 'In CI, fetch the revision first. A shallow clone may not have it.',
@@ -104,7 +104,7 @@ export function checkOut(
  * Filters paths of the work tree to those that a checkout takes from it: ignored files, and an untracked `.env`. They
  * need not exist.
  */
-export function wouldBeBorrowed(paths: readonly string[], { top }: Checkout): readonly string[] {
+export function wouldBeBorrowed(paths: readonly string[], top: string): readonly string[] {
   if (paths.length === 0) return [];
   const input = paths.join('\0');
   const ignored = new Set(

@@ -316,7 +316,7 @@ describe('what no run starts is not judged', () => {
     write('conf/users', 'ann of-rotated');
     write('private/users', 'ann of-ignored');
     write('conf/login', 'of-tracked==\n');
-    write('conf/x', 'timeout 5');
+    write('conf/y', 'timeout 5');
     write('compose.yaml', composeWith(`volumes: [./conf:/c, ./private:/p, "${outside}:/o"]`));
     const env = { XDG_CACHE_HOME: temporaryFolder() };
     const words = ['gate', '--baseline', 'HEAD', '--dry-run'];
@@ -324,6 +324,31 @@ describe('what no run starts is not judged', () => {
     expect(stdout).toContain('+timeout 5');
     expect(stdout).toContain('private/users: added');
     expect(stdout).not.toMatch(/of-(outside|rotated|ignored|tracked)/);
+  });
+
+  test.for([
+    ['in its repository', '.', false],
+    ['that git ignores', 'generated', true],
+  ] as const)('the diff of two folders, with a candidate %s', async ([, folder, isShown]) => {
+    const { cwd, write } = project({
+      '.gitignore': 'users\ngenerated\n',
+      'compose.yaml': composeWith('volumes: [./conf:/c]'),
+      'conf/users': 'ann of-old',
+    });
+    const baseline = temporaryFolder();
+    for (const name of ['blackstart.yaml', 'compose.yaml', 'conf']) {
+      cpSync(join(cwd, name), join(baseline, name), { recursive: true });
+      cpSync(join(cwd, name), join(cwd, 'generated', name), { recursive: true });
+    }
+    write(`${folder}/conf/users`, 'ann of-new');
+    write(`${folder}/conf/key.json`, '{"d": "of-key", "kty": "RSA"}');
+    const words = ['gate', '--baseline', baseline, '--candidate', folder, '--dry-run'];
+    const { stdout } = await runInProcess(words, {
+      cwd,
+      env: { XDG_CACHE_HOME: temporaryFolder() },
+    });
+    expect(stdout).toContain('conf/users: changed');
+    expect(stdout.match(/of-\w+/g) ?? []).toEqual(isShown ? ['of-old', 'of-new'] : []);
   });
 
   test('and it rules out a pass of the runs', async () => {

@@ -21,8 +21,8 @@ import { type AcceptPattern, withAccepted } from '../accept.ts';
 import type { Arm } from '../arms.ts';
 import { compareStates } from '../changed-paths.ts';
 import { type Change, changeWriter } from '../patches.ts';
+import { withoutSecretFiles } from './secret-files.ts';
 import { sharedInputs } from './shared-inputs.ts';
-import { shownTexts } from './shown-texts.ts';
 
 /** One arm of a gate on a user's deployment. */
 export interface ProjectArm extends Deployment {
@@ -77,11 +77,6 @@ export function projectDifferences(
   const accepted = acceptedSideFiles(changed, [baseline, candidate], acceptance);
   const files = changed.filter(({ path }) => !accepted.some(({ file }) => file === path));
   const secrets = [...inputs.baseline.secretFiles, ...inputs.candidate.secretFiles];
-  const shownText = shownTexts(
-    files.flatMap(({ old, now }) => [old ?? [], now ?? []].flat()),
-    secrets,
-    folders.checkout,
-  );
   const known = [
     ...inProject.differences,
     ...images,
@@ -108,9 +103,10 @@ export function projectDifferences(
       ...(inProject.differences.length === 0
         ? []
         : [changeOf('resolved.yaml', yamlOf(before), yamlOf(after))]),
-      ...files.flatMap(({ path, old, now }) =>
-        shownText(old) === shownText(now) ? [] : changeOf(path, shownText(old), shownText(now)),
-      ),
+      ...withoutSecretFiles(files, secrets, folders).flatMap(({ path, old, now }) => {
+        const [was, is] = [old && textOf(old), now && textOf(now)];
+        return was === is ? [] : changeOf(path, was, is);
+      }),
     ],
   };
 }

@@ -92,7 +92,9 @@ function withoutOwnFormerFiles(
   const inside = [...seen].flatMap(([key, { isFormer }]) =>
     isFormer && trees.some((tree) => isWithin(key, tree)) ? key : [],
   );
-  const own = new Set(inside).difference(new Set(checkout && wouldBeBorrowed(inside, checkout)));
+  const own = new Set(inside).difference(
+    new Set(checkout && wouldBeBorrowed(inside, checkout.top)),
+  );
   return [...seen].filter(([key]) => !own.has(key));
 }
 

@@ -54,18 +54,25 @@ export function inputsOf(
   };
 }
 
-/** Docker follows a link that is mounted itself, but none inside a mounted folder, and none that leaves a build's context. */
+/** Docker follows a link on the way to a mount or to a build's context, but none that leads out of one. */
 export function unfollowedLinks(plan: ComposePlan, links: readonly string[]): readonly string[] {
   const { project } = plan;
   const mounted = [
     ...scriptPathsOf(plan),
     ...Object.values(project.services).flatMap((service) => hostPathsOf(service, project)),
   ].map((path) => realPlace(path));
-  const built = buildsOf(plan).builds.flatMap(({ build }) => pathsOfBuild(build));
+  const builds = buildsOf(plan).builds.map(({ build }) => ({
+    context: unescaped(build.context),
+    paths: pathsOfBuild(build),
+  }));
   return links.filter(
     (link) =>
       mounted.some((folder) => isWithin(link, folder)) ||
-      built.some((path) => isWithin(link, path) || isWithin(path, link)),
+      builds.some(
+        ({ context, paths }) =>
+          !isWithin(context, link) &&
+          paths.some((path) => isWithin(link, path) || isWithin(path, link)),
+      ),
   );
 }
 
