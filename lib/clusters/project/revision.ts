@@ -37,7 +37,7 @@ const KEPT_MS = 7 * 24 * 3_600_000;
  * Checks a git revision out with its submodules, without changing the repository. Files that git
  * ignores, such as `.env` or keys, are those of the work tree. So are owners, modes and empty folders.
  *
- * @param copied The ignored folders and links to copy, from the top of the work tree. The others are linked, because they may be large.
+ * @param copied The ignored folders to copy, from the top of the work tree. The others are linked, because they may be large.
  * @throws UsageError if there is no such revision
  */
 export function checkOut(
@@ -58,11 +58,16 @@ export function checkOut(
     .flatMap(({ path }) => untrackedIn(join(top, path)).map((one) => join(path, one)))
     .filter((path) => !tracked.has(path));
   const isLinked = (path: string): boolean =>
-    !lstatSync(join(top, path)).isFile() && !copied.some((one) => isWithin(path, one));
+    !statSync(join(top, path)).isFile() && !copied.some((one) => isWithin(path, one));
   const linked = borrowed.filter(isLinked).map((path) => path.replace(/\/$/, ''));
   const files = borrowed
     .filter((path) => !isLinked(path))
-    .flatMap((path) => [...walk(join(top, path), lstatSync(join(top, path)))]);
+    .map((path) => join(top, path))
+    .flatMap((path) => {
+      // A link to a file is replaced by its contents, unless the revision has its own version of that file.
+      const isReplaced = statSync(path).isFile() && !tracked.has(relative(top, realpathSync(path)));
+      return [...walk(path, isReplaced ? statSync(path) : lstatSync(path))];
+    });
   const stamps = [linked, files.map(({ path, stats }) => [path, stats.ctimeMs])];
   const absent = trees.flatMap(({ path, gitFolder }) => (gitFolder === undefined ? path : []));
   const unrecorded = unrecordedIn(top, {
@@ -181,9 +186,9 @@ const untrackedFolders = (top: string, tree: string): readonly string[] =>
     .filter((path) => path.endsWith('/'))
     .map((path) => join(tree, path));
 
-/** The revision may have a file that the work tree now ignores. */
+/** The revision may have a file that the work tree now ignores, or a link that leads out of the checkout. */
 function addIfMissing(path: string, add: (path: string) => void): void {
-  if (lstatSync(path, { throwIfNoEntry: false })) return;
+  if (realPlace(path) !== path || existsSync(path)) return;
   mkdirSync(dirname(path), { recursive: true });
   add(path);
 }
@@ -228,7 +233,7 @@ function unrecordedIn(
   { present, untracked }: Readonly<Record<'present' | 'untracked', readonly string[]>>,
 ): Unrecorded {
   const emptyFolders = untracked.flatMap((path) => emptyTree(top, path));
-  const modes = [...present, ...foldersAbove(present), ...emptyFolders]
+  const modes = ['.', ...present, ...foldersAbove(present), ...emptyFolders]
     .filter((path) => existsSync(join(top, path)))
     .map((path) => {
       const { mode, uid, gid } = statSync(join(top, path));

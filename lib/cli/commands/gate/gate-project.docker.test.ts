@@ -130,6 +130,29 @@ describe('each arm is made from its own files', () => {
     expect(await gate(...accepted)).toMatchObject({ status: 0, scenarios: undefined });
   });
 
+  test('an ignored link leads to each version’s own file', async () => {
+    const { write, gate } = project(
+      { '.gitignore': 'link\n', 'compose.yaml': composeWith('volumes: [./link:/x]') },
+      (cwd) => symlinkSync('conf/x', join(cwd, 'link')),
+    );
+    write('conf/x', 'new');
+    expect(await gate()).toMatchObject({ status: 0, lines: ['exercised: link', 'shared: link'] });
+  });
+
+  test('a project that mounts its own folder may have an ignored FIFO and ignored settings', async () => {
+    const { edit, gate } = project(
+      {
+        '.gitignore': 'cache/\n',
+        'cache/settings.php': '<?php $a = 1;',
+        'compose.yaml': composeWith('volumes: [.:/app]'),
+      },
+      (cwd) => execaSync('mkfifo', [join(cwd, 'cache/jobs')]),
+    );
+    expect(await gate()).toMatchObject({ status: 2, lines: ['shared: cache'] });
+    edit('compose.yaml', 'volumes:', 'restart: always, volumes:');
+    expect(await gate()).toMatchObject({ status: 0, scenarios: ['blackout', 'failover'] });
+  });
+
   test('a copy of a folder that still mounts the original is not identical', async () => {
     const { cwd, gate } = project({ 'compose.yaml': composeWith('volumes: [HERE/conf:/conf]') });
     const copy = temporaryFolder();
@@ -308,9 +331,17 @@ describe('what no run starts is not judged', () => {
     expect(stdout).not.toContain('sha256 ');
   });
 
-  test('and the diff shows no password file, and no file that is not in git', async () => {
+  test('and the diff shows no password file, and no file whose text is not in git', async () => {
     const outside = temporaryFolder({ users: 'ann of-outside' });
-    const { cwd, write } = project({ '.gitignore': 'private/\n', 'conf/users': 'ann today' });
+    const { cwd, write } = project({
+      '.gitignore': 'private/\n',
+      '.gitattributes': 'conf/vault filter=crypt\n',
+      'compose.yaml': composeWith('volumes: [./conf:/c]'),
+      'conf/users': 'ann today',
+      'conf/vault': 'ann of-encrypted',
+    });
+    git(cwd, 'mv', 'conf/vault', 'conf/renamed');
+    write('.gitattributes', 'conf/renamed filter=crypt\n');
     git(cwd, 'rm', '--cached', 'conf/users');
     write('.gitignore', 'private/\nusers\n');
     write('conf/users', 'ann of-rotated');
@@ -323,7 +354,7 @@ describe('what no run starts is not judged', () => {
     const { stdout } = await runInProcess(words, { cwd, env });
     expect(stdout).toContain('+timeout 5');
     expect(stdout).toContain('private/users: added');
-    expect(stdout).not.toMatch(/of-(outside|rotated|ignored|tracked)/);
+    expect(stdout).not.toMatch(/of-(outside|rotated|ignored|tracked|encrypted)/);
   });
 
   test.for([
@@ -341,6 +372,7 @@ describe('what no run starts is not judged', () => {
       cpSync(join(cwd, name), join(cwd, 'generated', name), { recursive: true });
     }
     write(`${folder}/conf/users`, 'ann of-new');
+    cpSync(join(baseline, 'conf/users'), join(baseline, 'conf/gone/users'));
     write(`${folder}/conf/key.json`, '{"d": "of-key", "kty": "RSA"}');
     const words = ['gate', '--baseline', baseline, '--candidate', folder, '--dry-run'];
     const { stdout } = await runInProcess(words, {
@@ -348,7 +380,7 @@ describe('what no run starts is not judged', () => {
       env: { XDG_CACHE_HOME: temporaryFolder() },
     });
     expect(stdout).toContain('conf/users: changed');
-    expect(stdout.match(/of-\w+/g) ?? []).toEqual(isShown ? ['of-old', 'of-new'] : []);
+    expect(stdout.match(/of-\w+/g) ?? []).toEqual(isShown ? ['of-old', 'of-old', 'of-new'] : []);
   });
 
   test('and it rules out a pass of the runs', async () => {

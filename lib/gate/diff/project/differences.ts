@@ -143,6 +143,8 @@ function changedFiles(
       [...files]
         // A checkout has no data of git, such as the file `.git` of a submodule.
         .filter(([key]) => !/\/\.git(\/|$)/.test(key))
+        // These have no contents, and come and go with the programs that use them.
+        .filter(([, { stats }]) => !stats.isSocket() && !stats.isFIFO())
         .map(([key, file]) => [
           key,
           { file, content: contentsDigest(file), permissions: shown(file) },

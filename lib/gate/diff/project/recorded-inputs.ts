@@ -32,9 +32,15 @@ export interface RecordedOptions extends Sources {
  */
 export async function comparedWithRecord(
   shared: readonly Difference[],
-  { folders, inputs, accept, ...sources }: RecordedOptions,
+  { folders, inputs, accept, tracked, own }: RecordedOptions,
 ): Promise<readonly Difference[]> {
   const home = realpathSync(folders.candidate);
+  // The runs get the meaning of a Compose file itself, even if a service also mounts it.
+  const definitions = inputs.flatMap((one) => one.definitions).map((path) => realPlace(path));
+  const sources = {
+    tracked,
+    own: own.filter(({ file }) => !definitions.includes(resolve(home, file))),
+  };
   const record = inputRecord({
     folder: home,
     version: folders.checkout?.commit ?? folders.baseline,

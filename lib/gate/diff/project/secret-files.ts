@@ -1,9 +1,9 @@
-import { topOf } from '../../../clusters/project/git.ts';
+import { filteredAmong, topOf } from '../../../clusters/project/git.ts';
 import { wouldBeBorrowed } from '../../../clusters/project/revision.ts';
 import { type MountedFile, textOf } from '../../../core/user-files/mounted-files.ts';
 import { isWithin, realPlace } from '../../../core/user-files/paths.ts';
-import { inOriginal } from '../../../model/deployment/copy-of.ts';
-import type { ProjectFolders } from '../../../model/deployment/versions.ts';
+import { inCopy, inOriginal } from '../../../model/deployment/copy-of.ts';
+import { type ProjectFolders, rootsOf } from '../../../model/deployment/versions.ts';
 
 type Versions = Readonly<Record<'old' | 'now', MountedFile | undefined>>;
 
@@ -30,30 +30,29 @@ export function withoutSecretFiles<Changed extends Versions>(
 /** A private key as PEM, whose first line a hunk may lack, or as JWK; or a single word, such as a password. */
 const CREDENTIAL = /PRIVATE KEY-----|"kty" *:|^[^\s=]+=*\s*$/;
 
-/** The paths that git ignores, and with a checkout also those that lead out of the repository. */
+/** The paths that git ignores or encrypts in either version, and with a checkout also those outside the repository. */
 function keptOutOfGit(
   paths: readonly string[],
   { baseline, candidate, checkout }: ProjectFolders,
 ): readonly string[] {
-  const copyOf = checkout && ([checkout.copy, checkout.top] as const);
-  const placeOf = (path: string): string => realPlace(inOriginal(realPlace(path), copyOf));
-  const places = paths.map(placeOf);
-  const ignored = new Set(
-    (checkout ? [candidate] : [baseline, candidate]).flatMap((folder) =>
-      ignoredAmong(places, realPlace(folder)),
-    ),
-  );
+  const [old, now] = [realPlace(baseline), realPlace(candidate)];
+  const roots = checkout ? ([checkout.copy, checkout.top] as const) : rootsOf(old, now);
+  const placesOf = (path: string): readonly string[] =>
+    [inCopy, inOriginal].map((moved) => realPlace(moved(realPlace(path), roots)));
+  const places = paths.flatMap(placesOf);
+  const kept = new Set([
+    ...keptIn(now, places),
+    ...(checkout ? filteredAmong(places, checkout.top, checkout.copy) : keptIn(old, places)),
+  ]);
   const isOutside = (place: string): boolean =>
-    checkout !== undefined && !isWithin(place, checkout.top);
-  return paths.filter((path) => ignored.has(placeOf(path)) || isOutside(placeOf(path)));
+    checkout !== undefined && !roots.some((root) => isWithin(place, root));
+  return paths.filter((path) => placesOf(path).some((one) => kept.has(one) || isOutside(one)));
 }
 
 /** If git ignores the whole folder, as it may a generated version, that says nothing about its files. */
-function ignoredAmong(places: readonly string[], folder: string): readonly string[] {
+function keptIn(folder: string, places: readonly string[]): readonly string[] {
   const top = topOf(folder);
   if (top === undefined || (top !== folder && wouldBeBorrowed([folder], top).length > 0)) return [];
-  return wouldBeBorrowed(
-    places.filter((place) => isWithin(place, top)),
-    top,
-  );
+  const inside = places.filter((place) => isWithin(place, top));
+  return [...wouldBeBorrowed(inside, top), ...filteredAmong(inside, top)];
 }

@@ -50,7 +50,9 @@ export function sharedInputs(
     ...ofOtherArm('baseline', 'candidate', places),
     ...ofOtherArm('candidate', 'baseline', places),
     ...notCheckedOut(places),
-    ...borrowed(places).map((path) => sharedInput(places.near(path), 'git does not track it')),
+    ...borrowed(inputs.baseline, places).map((path) =>
+      sharedInput(places.near(path), 'git does not track it'),
+    ),
     ...ofNeither(places).map((path) => sharedInput(path, 'it lies outside both versions')),
     ...inputs.candidate.remote
       .filter((one) => !/@sha256:|^sha256:|#[0-9a-f]{40}\b/.test(one))
@@ -129,10 +131,12 @@ function notCheckedOut({ folders: { checkout }, paths, near }: Places): readonly
 }
 
 /** The untracked files that the baseline's checkout got from the work tree, and that it uses. */
-function borrowed({ folders: { checkout }, paths }: Places): readonly string[] {
+function borrowed(named: Inputs, { folders: { checkout }, paths }: Places): readonly string[] {
   if (checkout === undefined) return [];
   const { top, copy } = checkout;
-  const used = paths.baseline.map((path) =>
+  // An ignored link to a tracked file is shared too, because it may have led elsewhere.
+  const own = named.paths.filter((path) => isWithin(realPlace(path), copy));
+  const used = [...new Set([...paths.baseline, ...own])].map((path) =>
     isWithin(path, copy) ? join(top, relative(copy, path)) : path,
   );
   return checkout.borrowed
