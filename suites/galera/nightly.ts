@@ -92,9 +92,11 @@ export const galeraDiskFails = chaos('galera-disk-fails', {
 });
 
 const storm = {
-  workloads: [set({ ratePerSecond: 250, clients: 500, readEvery: 0 })],
+  // Each client sends a request every 5 s, so all time out and reconnect during the eviction. At a higher rate, the
+  // blocked writes need more CPU than a small host has, and the RTO measures that host.
+  workloads: [set({ ratePerSecond: 100, clients: 500, readEvery: 0 })],
   schedule: [at(0, kill({ downFor: seconds(25) }), machine(1))],
-  // Each client sends a request every 2 s, and only then notices that it must reconnect.
+  // After the eviction, the nodes first commit the writes that it has blocked.
   expect: [rto.all.atMost(predictGaleraLoss().maxMs + seconds(2)), nothingLost],
   timing: { ...timing, steadyMs: seconds(3), stabilityMs: seconds(3) },
 };
