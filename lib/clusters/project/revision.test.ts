@@ -1,5 +1,6 @@
 import {
   chmodSync,
+  chownSync,
   globSync,
   lstatSync,
   readdirSync,
@@ -54,7 +55,7 @@ test('a revision has its own files, and the ignored ones of the work tree', () =
   expect(readFileSync(join(top, 'ha/keys/key'), 'utf8')).toBe('key');
 });
 
-test('an ignored folder is linked, or copied as it is now with its modes and links', () => {
+test('an ignored folder is linked, or copied as it is now with its owners, modes and links', () => {
   vi.stubEnv('XDG_CACHE_HOME', temporaryFolder());
   const top = temporaryFolder({
     '.gitignore': 'keys/\nlarge/\n',
@@ -62,12 +63,16 @@ test('an ignored folder is linked, or copied as it is now with its modes and lin
     'large/x': '',
   });
   chmodSync(join(top, 'keys/a'), 0o710);
+  // Only root may give a file away.
+  const owner = process.getuid() || 999;
+  chownSync(join(top, 'keys/a/key'), owner, -1);
   symlinkSync('a/key', join(top, 'keys/current'));
   for (const words of [['init'], ['add', '--all'], ['commit', '-m', 'old']]) gitIn(top)(...words);
   expect(checkOut('HEAD', top).links.map((one) => basename(one))).toEqual(['keys', 'large']);
   const { copy, links } = checkOut('HEAD', top, ['keys']);
   expect(links).toEqual([join(copy, 'large')]);
   expect(lstatSync(join(copy, 'keys/a')).mode & 0o777).toBe(0o710);
+  expect(lstatSync(join(copy, 'keys/a/key')).uid).toBe(owner);
   expect(readlinkSync(join(copy, 'keys/current'))).toBe('a/key');
   writeFileSync(join(top, 'keys/a/key'), 'new');
   expect(
