@@ -6,7 +6,8 @@ import { initIn } from '../../cli/testing/init-project.ts';
 import { type ProjectOptions, protocolProject, runIn } from '../../cli/testing/protocol-project.ts';
 
 const LOGIN = { user: '$MONGO_INITDB_ROOT_USERNAME', password: '$MONGO_INITDB_ROOT_PASSWORD' };
-const LOAD = { on: 'documents', ratePerSecond: 20, clients: 2, deadlineMs: '2s' };
+// Each client has 400 ms for an operation. On a busy host, a write to a majority through mongos takes over 100 ms.
+const LOAD = { on: 'documents', ratePerSecond: 20, clients: 8, deadlineMs: '2s' };
 const SET = { set: { ...LOAD, readEvery: 20 } };
 const BLACKOUT = {
   at: 'after recovery',
