@@ -64,7 +64,7 @@ test('an ignored folder is linked, or copied as it is now with its owners, modes
   });
   chmodSync(join(top, 'keys/a'), 0o710);
   // Only root may give a file away.
-  const owner = process.getuid() || 999;
+  const owner = process.getuid?.() || 999;
   chownSync(join(top, 'keys/a/key'), owner, -1);
   symlinkSync('a/key', join(top, 'keys/current'));
   for (const words of [['init'], ['add', '--all'], ['commit', '-m', 'old']]) gitIn(top)(...words);
